@@ -208,10 +208,14 @@ enum status backup_verify(int fd, uint64_t now_us, uint64_t *ret_players,
     return status;
 }
 
+uint64_t backup_end_us(const struct backup_head *head)
+{
+    return hlc_us(epoch_start(head->epoch + 1, head->epoch_ms));
+}
+
 void backup_write_time(const struct backup_head *head, char ret_text[BACKUP_TIME_BYTES])
 {
-    const uint64_t end_us = hlc_us(epoch_start(head->epoch + 1, head->epoch_ms));
-    const time_t seconds = (time_t)(end_us / 1000000);
+    const time_t seconds = (time_t)(backup_end_us(head) / 1000000);
     struct tm utc;
     if (gmtime_r(&seconds, &utc) == NULL ||
         strftime(ret_text, BACKUP_TIME_BYTES, "%Y-%m-%d %H:%M:%S UTC", &utc) == 0)

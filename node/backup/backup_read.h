@@ -28,7 +28,10 @@ MUST_USE enum status backup_read(int fd, const struct recovery_config *config, u
 MUST_USE enum status backup_verify(int fd, uint64_t now_us, uint64_t *ret_players,
                                    struct named_photo **ret_photos, struct backup_info *ret_info);
 
-/* Formats the end of the backup's epoch: "2026-03-01 12:20:20 UTC". */
+/* Returns the end of the backup's epoch, in Unix microseconds. */
+uint64_t backup_end_us(const struct backup_head *head);
+
+/* Formats that time: "2026-03-01 12:20:20 UTC". */
 #define BACKUP_TIME_BYTES 32
 void backup_write_time(const struct backup_head *head, char ret_text[BACKUP_TIME_BYTES]);
 

@@ -4,10 +4,12 @@ cairn_library(cairn_ctl SYSTEM
         amend.c
         backup_command.c
         backup_download.c
+        backup_folder.c
         backup_mirror.c
         backup_rotation.c
         backup_sources.c
         backup_stream.c
+        backup_verify.c
         client.c
         cluster_commands.c
         code_sheet.c

@@ -1,16 +1,11 @@
 /* The `backup` command: to a new file, to a stream, or to a directory of rotated files; and
  * `backup --verify`. */
 #include <errno.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
-#include "node/backup/backup_input.h"
-#include "node/backup/backup_read.h"
-#include "node/base/clock.h"
 #include "node/base/exit_code.h"
 #include "node/base/plural.h"
 #include "node/base/unfinished.h"
@@ -18,8 +13,8 @@
 #include "node/ctl/backup_mirror.h"
 #include "node/ctl/backup_rotation.h"
 #include "node/ctl/backup_stream.h"
+#include "node/ctl/backup_verify.h"
 #include "node/ctl/commands.h"
-#include "node/ctl/input.h"
 #include "node/ctl/print.h"
 
 static struct ctl_answer problem(const char *name, const char *what, const char *why)
@@ -27,22 +22,6 @@ static struct ctl_answer problem(const char *name, const char *what, const char 
     char detail[PATH_MAX + 500];
     (void)snprintf(detail, sizeof detail, "%s: %s%s", name, what, why);
     return ctl_problem(detail);
-}
-
-static json_t *describe(const char *file, const struct backup_head *head)
-{
-    char time[BACKUP_TIME_BYTES], cluster[17], epoch[24];
-    backup_write_time(head, time);
-    (void)snprintf(cluster, sizeof cluster, "%016" PRIx64, head->cluster);
-    (void)snprintf(epoch, sizeof epoch, "%" PRIu64, head->epoch);
-    return json_pack("{s:s, s:s, s:s, s:s, s:i}", "file", file, "cluster_id", cluster, "as_of",
-                     time, "epoch", epoch, "ranges", (int)head->ranges);
-}
-
-static void note_photos(json_t *report, json_int_t photos)
-{
-    if (photos > 0)
-        (void)json_object_set_new(report, "photos_omitted", json_integer(photos));
 }
 
 static void show_photos(const json_t *report)
@@ -59,42 +38,14 @@ static void show_photos(const json_t *report)
             COUNTED(photos));
 }
 
-/* --- Verifying -------------------------------------------------------------------------------- */
-
 static void show_verified(const json_t *read)
 {
     (void)printf("%s is intact: cluster %s as of %s, %lld player%s in %lld range%s\n",
                  print_text(read, "file"), print_text(read, "cluster_id"),
                  print_text(read, "as_of"), COUNTED(print_integer(read, "players")),
                  COUNTED(print_integer(read, "ranges")));
+    backup_show_age(read);
     show_photos(read);
-}
-
-/* `consequence` precedes the reason for a failure. `ret_photos` is as in backup_verify(). */
-static struct ctl_answer verify_descriptor(int fd, const char *name, const char *consequence,
-                                           struct named_photo **ret_photos)
-{
-    uint64_t players = 0;
-    struct backup_info info;
-    const enum status status =
-        backup_verify(fd, clock_system_us(CLOCK_REALTIME), &players, ret_photos, &info);
-    if (status != STATUS_OK)
-        return problem(name, consequence, info.why[0] != '\0' ? info.why : status_name(status));
-    struct ctl_answer answer = {.ok = true, .json = describe(name, &info.head)};
-    (void)json_object_set_new(answer.json, "players", json_integer((json_int_t)players));
-    (void)json_object_set_new(answer.json, "boards_compared", json_integer(info.compared));
-    note_photos(answer.json, (json_int_t)info.photos);
-    return answer;
-}
-
-static struct ctl_answer verify(const char *path)
-{
-    const int fd = backup_input_open(path);
-    if (fd < 0)
-        return problem(input_name(path), "", strerror(errno));
-    const struct ctl_answer answer = verify_descriptor(fd, input_name(path), "", NULL);
-    (void)close(fd);
-    return answer;
 }
 
 /* --- Making ----------------------------------------------------------------------------------- */
@@ -134,12 +85,14 @@ static struct ctl_answer download(struct ctl *ctl, const struct ctl_arguments *a
     uint64_t bytes = 0;
     struct ctl_answer answer = backup_download_run(ctl, arguments, target, &ret_made->head, &bytes);
     if (answer.ok && arguments->keep > 0) {
-        answer = verify_descriptor(target->fd, target->name,
-                                   "it failed verification and was discarded: ",
-                                   arguments->with_photos ? &ret_made->photos : NULL);
+        answer = backup_verify_descriptor(target->fd, target->name,
+                                          "it failed verification and was discarded: ",
+                                          arguments->with_photos ? &ret_made->photos : NULL);
     } else if (answer.ok) {
-        answer.json = describe(target->name, &ret_made->head);
-        note_photos(answer.json, count_photos(ctl));
+        const json_int_t photos = count_photos(ctl);
+        answer.json = backup_describe(target->name, &ret_made->head);
+        if (photos > 0)
+            (void)json_object_set_new(answer.json, "photos_omitted", json_integer(photos));
     }
     if (answer.ok)
         (void)json_object_set_new(answer.json, "bytes", json_integer((json_int_t)bytes));
@@ -196,18 +149,18 @@ static struct ctl_answer make_stream(struct ctl *ctl, const struct ctl_arguments
 
 /* Adds what it has done to the report. */
 static struct ctl_answer rotate(struct ctl *ctl, const struct ctl_arguments *arguments,
-                                const struct backup_rotation *rotation,
-                                const struct backup_made *made, json_t *report)
+                                struct backup_rotation *rotation, const struct backup_made *made,
+                                json_t *report)
 {
     json_t *deleted = json_array();
     (void)json_object_set_new(report, "deleted", deleted);
-    if (!backup_rotation_prune(rotation, made->head.cluster, arguments->keep, deleted))
+    if (!backup_rotation_prune(rotation, &made->head, arguments->keep, deleted))
         return problem(rotation->path,
                        "it is complete, but older backups cannot be deleted: ", strerror(errno));
     if (!arguments->with_photos)
         return (struct ctl_answer){.ok = true};
     const struct ctl_answer mirrored = backup_mirror_update(
-        ctl, arguments->words[0], made->head.cluster, made->photos,
+        ctl, rotation, &made->head, made->photos,
         (uint64_t)json_integer_value(json_object_get(report, "photos_omitted")));
     if (mirrored.ok)
         (void)json_object_set_new(report, "photos", mirrored.json);
@@ -220,6 +173,10 @@ static struct ctl_answer make_rotated(struct ctl *ctl, const struct ctl_argument
                                       const char *directory, struct backup_made *ret_made)
 {
     struct backup_rotation rotation;
+    const struct ctl_answer usable =
+        arguments->with_photos ? backup_mirror_check(directory) : (struct ctl_answer){.ok = true};
+    if (!usable.ok)
+        return usable;
     if (!backup_rotation_init(&rotation, directory))
         return problem(directory, "", strerror(errno));
     const struct ctl_answer file = make_file(ctl, arguments, rotation.path, ret_made);
@@ -247,7 +204,7 @@ int ctl_backup(struct ctl *ctl, const struct ctl_arguments *arguments)
                     stderr);
         return EXIT_USAGE;
     }
-    struct ctl_answer answer = arguments->verify     ? verify(path)
+    struct ctl_answer answer = arguments->verify     ? backup_verify_path(path)
                                : arguments->keep > 0 ? make_rotated(ctl, arguments, path, &made)
                                : backup_stream_is_named_by(path)
                                    ? make_stream(ctl, arguments, path)

@@ -1,16 +1,50 @@
 #include "node/ctl/backup_mirror.h"
 
+#include <dirent.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "cluster/base/hlc.h"
+#include "node/backup/backup_read.h"
 #include "node/photos/collector_pass.h"
 
 /* The disk may be a node's. By default, that rejects uploads below 1.25 GiB, and then claims. */
 #define RESERVE_BYTES (UINT64_C(2) << 30)
 #define TRIES         3
+
+/* Paths cannot identify a store, which may be mounted or linked anywhere. Its markers do: every
+ * node writes one before it accepts a photo (photos/markers.h), and a mirror has none. */
+static struct ctl_answer check_not_store(const char *location)
+{
+    char markers[NAME_MAX + sizeof "/nodes"], why[400] = "";
+    DIR *clusters = opendir(location);
+    if (clusters == nullptr)
+        return (struct ctl_answer){.ok = true};
+    for (const struct dirent *entry; why[0] == '\0' && (entry = readdir(clusters)) != nullptr;) {
+        (void)snprintf(markers, sizeof markers, "%s/nodes", entry->d_name);
+        if (strspn(markers, "0123456789abcdef") == 16 && markers[16] == '/' &&
+            faccessat(dirfd(clusters), markers, F_OK, 0) == 0)
+            (void)snprintf(
+                why, sizeof why,
+                "it is a photo store, so nothing was backed up: choose another directory, "
+                "or if no node uses this one any more, delete %.22s in it",
+                markers);
+    }
+    (void)closedir(clusters);
+    return why[0] != '\0' ? ctl_file_problem(location, why) : (struct ctl_answer){.ok = true};
+}
+
+struct ctl_answer backup_mirror_check(const char *directory)
+{
+    char location[PATH_MAX];
+    (void)snprintf(location, sizeof location, "%s/photos", directory);
+    const struct ctl_answer answer = check_not_store(directory);
+    return answer.ok ? check_not_store(location) : answer;
+}
 
 /* Appends the photo or its thumbnail, leaving room for the thumbnail's length. */
 static struct ctl_answer fetch(struct ctl *ctl, const struct named_photo *photo,
@@ -100,18 +134,30 @@ static struct ctl_answer update(struct ctl *ctl, struct collector_pass *pass,
     return answer;
 }
 
-struct ctl_answer backup_mirror_update(struct ctl *ctl, const char *directory, uint64_t cluster,
+/* Returns the stamp at which the sweep takes the rows to be complete. It deletes only photos that
+ * were uploaded PHOTO_CLAIM_MS earlier, since a newer one may have been claimed after the backup.
+ * Only a later backup copies such a photo here. Without one, erasure need not wait for that period.
+ */
+static uint64_t sweep_stamp(const struct backup_rotation *rotation, const struct backup_head *head)
+{
+    return hlc_from_us(backup_end_us(head) +
+                       (rotation->is_overtaken ? 0 : UINT64_C(1000) * PHOTO_CLAIM_MS));
+}
+
+struct ctl_answer backup_mirror_update(struct ctl *ctl, const struct backup_rotation *rotation,
+                                       const struct backup_head *head,
                                        const struct named_photo *photos, uint64_t count)
 {
     char location[PATH_MAX];
     struct collector_pass pass;
-    (void)snprintf(location, sizeof location, "%s/photos", directory);
-    struct photo_store *mirror = photo_store_new(
-        &(struct photo_store_settings){.location = location, .cluster = cluster, .create = true});
+    (void)snprintf(location, sizeof location, "%s/photos", rotation->directory);
+    struct photo_store *mirror = photo_store_new(&(struct photo_store_settings){
+        .location = location, .cluster = head->cluster, .create = true});
     if (mirror == NULL)
         return ctl_problem("out of memory");
     photo_store_set_reserve(mirror, RESERVE_BYTES);
     collector_pass_init(&pass);
+    pass.applied = sweep_stamp(rotation, head);
     struct ctl_answer answer = update(ctl, &pass, mirror, photos, count);
     if (answer.ok && pass.error.text[0] != '\0')
         answer = ctl_file_problem(location, pass.error.text);

@@ -1,23 +1,19 @@
 #include "node/ctl/backup_rotation.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
-#include "node/backup/backup_file.h"
 #include "node/base/directory.h"
+#include "node/ctl/backup_folder.h"
 
-#define NAME_FORMAT     "cairn-%Y%m%dT%H%M%SZ.cairn"
-#define DIGITS_3        "[0-9][0-9][0-9]"
-#define NAME_PATTERN    "cairn-[0-9][0-9]" DIGITS_3 DIGITS_3 "T" DIGITS_3 DIGITS_3 "Z.cairn"
-#define PARTIAL_PATTERN NAME_PATTERN ".partial-" DIGITS_3 DIGITS_3 DIGITS_3
+#define DIGITS_3     "[0-9][0-9][0-9]"
+#define NAME_PATTERN "cairn-[0-9][0-9]" DIGITS_3 DIGITS_3 "T" DIGITS_3 DIGITS_3 "Z.cairn"
 
 #define ABANDONED_S (24 * 3600)
 
@@ -26,7 +22,7 @@ static bool name_after(struct backup_rotation *rotation, time_t seconds)
     struct tm utc;
     errno = EOVERFLOW;
     if (gmtime_r(&seconds, &utc) == NULL ||
-        strftime(rotation->name, sizeof rotation->name, NAME_FORMAT, &utc) == 0)
+        strftime(rotation->name, sizeof rotation->name, BACKUP_NAME_FORMAT, &utc) == 0)
         return false;
     errno = ENAMETOOLONG;
     return (size_t)snprintf(rotation->path, sizeof rotation->path, "%s/%s", rotation->directory,
@@ -47,27 +43,19 @@ bool backup_rotation_init(struct backup_rotation *rotation, const char *director
     return false;
 }
 
-static bool is_backup_of(int directory, const char *name, uint64_t cluster)
+/* Must see the files newest first. *spare is the number of backups that may still be kept. */
+static bool is_expired(const struct backup_rotation *rotation, const struct backup_head *head,
+                       const struct backup_folder_file *file, uint32_t *spare)
 {
-    struct backup_reader reader;
-    const int fd = openat(directory, name, O_RDONLY | O_CLOEXEC);
-    if (fd < 0)
+    if (file->is_link)
         return false;
-    const bool matches =
-        backup_reader_init(&reader, fd) == STATUS_OK && reader.head.cluster == cluster;
-    (void)close(fd);
-    return matches;
-}
-
-/* Must see the names newest first. *spare is the number of backups that may still be kept. */
-static bool is_expired(int directory, const char *name, uint64_t cluster, uint32_t *spare)
-{
-    struct stat about;
-    if (fstatat(directory, name, &about, AT_SYMLINK_NOFOLLOW) != 0 || !S_ISREG(about.st_mode))
-        return false;
-    if (fnmatch(PARTIAL_PATTERN, name, 0) == 0)
-        return time(NULL) - about.st_mtime > ABANDONED_S;
-    if (fnmatch(NAME_PATTERN, name, 0) != 0 || !is_backup_of(directory, name, cluster))
+    if (file->is_partial)
+        return fnmatch(NAME_PATTERN ".partial-*", file->name, 0) == 0 &&
+               time(NULL) - file->modified > ABANDONED_S;
+    const bool is_older = file->head.epoch == head->epoch ? strcmp(file->name, rotation->name) < 0
+                                                          : file->head.epoch < head->epoch;
+    if (fnmatch(NAME_PATTERN, file->name, 0) != 0 || file->head.cluster != head->cluster ||
+        !is_older)
         return false;
     if (*spare == 0)
         return true;
@@ -75,32 +63,27 @@ static bool is_expired(int directory, const char *name, uint64_t cluster, uint32
     return false;
 }
 
-static int newest_first(const struct dirent **a, const struct dirent **b)
+bool backup_rotation_prune(struct backup_rotation *rotation, const struct backup_head *head,
+                           uint32_t keep, json_t *deleted)
 {
-    return strcmp((*b)->d_name, (*a)->d_name);
-}
-
-bool backup_rotation_prune(const struct backup_rotation *rotation, uint64_t cluster, uint32_t keep,
-                           json_t *deleted)
-{
-    struct dirent **entries = NULL;
+    struct backup_folder folder = {};
     const int directory = open(rotation->directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (directory < 0)
         return false;
-    const int count = scandirat(directory, ".", &entries, NULL, newest_first);
-    int failure = count < 0 ? errno : 0;
+    int failure = backup_folder_read(&folder, rotation->directory) ? 0 : errno;
     uint32_t spare = keep - 1;
-    for (int i = 0; i < count; i++) {
-        const char *name = entries[i]->d_name;
-        if (strcmp(name, rotation->name) < 0 && is_expired(directory, name, cluster, &spare)) {
-            if (unlinkat(directory, name, 0) == 0)
-                (void)json_array_append_new(deleted, json_string(name));
-            else if (errno != ENOENT)
-                failure = errno;
-        }
-        free(entries[i]);
+    for (size_t i = 0; i < folder.count; i++) {
+        const struct backup_folder_file *file = &folder.files[i];
+        rotation->is_overtaken |=
+            file->head.cluster == head->cluster && file->head.epoch > head->epoch;
+        if (!is_expired(rotation, head, file, &spare))
+            continue;
+        if (unlinkat(directory, file->name, 0) == 0)
+            (void)json_array_append_new(deleted, json_string(file->name));
+        else if (errno != ENOENT)
+            failure = errno;
     }
-    free((void *)entries);
+    free(folder.files);
     (void)close(directory);
     errno = failure;
     return failure == 0;

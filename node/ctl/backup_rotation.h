@@ -11,7 +11,7 @@
 
 #include <jansson.h>
 
-#include "cluster/base/status.h"
+#include "node/backup/backup_file.h"
 
 #define BACKUP_ROTATION_NAME_BYTES sizeof "cairn-20260301T122020Z.cairn"
 
@@ -19,16 +19,18 @@ struct backup_rotation {
     const char *directory;                 /* borrowed */
     char name[BACKUP_ROTATION_NAME_BYTES]; /* of the new backup */
     char path[PATH_MAX];
+    bool is_overtaken; /* pruning has seen a later backup of the cluster */
 };
 
 /* Creates the directory if it is missing, and names the new backup. False: errno says why. */
 MUST_USE bool backup_rotation_init(struct backup_rotation *rotation, const char *directory);
 
-/* Deletes the backups of `cluster` that precede the new one, except for the newest `keep` - 1.
- * Later ones are ignored, so that concurrent commands do not delete each other's. Also deletes
- * temporary files that a killed command left more than a day ago (base/unfinished.h). Appends the
- * deleted names to the array `deleted`. False: errno says why. */
-MUST_USE bool backup_rotation_prune(const struct backup_rotation *rotation, uint64_t cluster,
-                                    uint32_t keep, json_t *deleted);
+/* Deletes the cluster's backups that are older than the new one, whose header is `head`, except for
+ * the newest `keep` - 1. The order is that of backup_folder.h. Later ones are ignored, so that
+ * concurrent commands do not delete each other's. Also deletes temporary files that a killed
+ * command left more than a day ago (base/unfinished.h). Appends the deleted names to the array
+ * `deleted`. False: errno says why. */
+MUST_USE bool backup_rotation_prune(struct backup_rotation *rotation,
+                                    const struct backup_head *head, uint32_t keep, json_t *deleted);
 
 #endif

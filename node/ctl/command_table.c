@@ -70,7 +70,9 @@ const struct argp_option ctl_options[] = {
     LONG(FORCE, "force", NULL,
          "If too few nodes remain to take its replicas, move only its leaderships"),
     LONG(RATE, "rate", "MB", "Copy at most MB megabytes a second (default: 32)"),
-    LONG(VERIFY, "verify", NULL, "Instead, check FILE offline, as cairnd --restore would read it"),
+    LONG(VERIFY, "verify", NULL,
+         "Instead, check FILE offline, as cairnd --restore would read it. In a directory, check "
+         "the newest backup"),
     LONG(NOW, "now", NULL,
          "Do not wait until erased players and deleted hunts are purged; the backup may contain "
          "them"),
@@ -78,7 +80,8 @@ const struct argp_option ctl_options[] = {
          "FILE is a directory: write a timestamped backup there, verify it, and then delete all "
          "but the newest N of this cluster"),
     LONG(WITH_PHOTOS, "with-photos", NULL,
-         "With --keep, also keep the newest backup's photos in the directory's folder photos"),
+         "With --keep, also keep the newest backup's photos in the directory's folder photos, "
+         "which must not be a photo store"),
     LONG(WITHOUT, "without", "NODE[,NODE]",
          "Exclude these dead nodes. They can rejoin only as new members"),
     LONG(COUNT, "count", "N", "Stop after N updates (default: run until Ctrl-C)"),

@@ -5,23 +5,29 @@ told. Backups of earlier releases are in tests/stored, with what their clusters 
 """
 
 import contextlib
+import ctypes
 import glob
 import json
 import os
 import re
 import shutil
+import struct
 import subprocess
 import tempfile
+from datetime import UTC, datetime
+from pathlib import Path
 
-from harness import BIN, Cluster, metric, run, send, wait_until
+from harness import BIN, SOURCE, Cluster, Node, metric, run, send, wait_until
 from harness.cases import main
+from harness.photos import join
 from integration.backups import back_up, check_restore
 from integration.crowd_hunt import RUSH, Crowd, assert_restores_to, awards_of, get, is_whole, scores_of
 from stored.answers import STORED, compare
 from stored.directory import everything, stored_node, wait_for_boards
-from stored.make import correct, play_all
+from stored.make import correct, play_all, put
 
 EPOCH_MS = 200
+JOIN_CODE = "SAFA-R7QX-M2PL"
 
 
 def last_backup(node):
@@ -136,8 +142,8 @@ def backups_are_rotated(node, folder):
     first = rotate("1")["file"]
     assert re.fullmatch(re.escape(folder) + r"/cairn-\d{8}T\d{6}Z\.cairn", first), first
     abandoned, in_progress = named(2001, ".partial-000000001"), named(2002, ".partial-000000002")
-    others = [folder + "/before-upgrade.cairn", named(2003, ".keep"), named(2999), in_progress]
-    for path in (named(2010), named(2011), named(2012), abandoned, *others):
+    others = [folder + "/before-upgrade.cairn", named(2003, ".keep"), in_progress]
+    for path in (named(2010), named(2011), abandoned, *others):
         shutil.copy(first, path)
     os.utime(abandoned, (0, 0))
     shutil.copy(glob.glob(os.path.join(STORED, "*", "backup.cairn"))[0], named(2004))  # of another cluster
@@ -146,8 +152,75 @@ def backups_are_rotated(node, folder):
     os.mkdir(named(2007))
     others += [named(year) for year in range(2004, 2008)]
     second = rotate("3")
-    assert [folder + "/" + name for name in second["deleted"]] == [named(2011), named(2010), abandoned], second
-    assert set(glob.glob(folder + "/*")) == {second["file"], first, named(2012), *others}
+    assert {folder + "/" + name for name in second["deleted"]} == {named(2010), abandoned}, second
+    assert set(glob.glob(folder + "/*")) == {second["file"], first, named(2011), *others}
+
+    # Wrong clocks have named the newest after the past, and an older one after the future.
+    os.rename(second["file"], named(1999))
+    os.rename(named(2011), named(2999))
+    third = rotate("2")
+    assert set(glob.glob(folder + "/*")) == {third["file"], named(1999), *others}, third
+
+
+def set_up_chooses(path):
+    """What `cairn-setup --restore PATH` decides before it changes anything."""
+    return shell("/", """source <(grep -v '^main ' "$SCRIPT"); restore=$RESTORE; choose_backup
+                         echo "chose $backup with $players. $age" """, RESTORE=path,
+                 SCRIPT=str(SOURCE / "packaging/cairn-setup"))
+
+
+def dated_later(header, seconds):
+    """A backup's header, as from nodes whose clocks are that far ahead."""
+    epoch, epoch_ms = struct.unpack_from("<QI", header, 24)
+    fields = header[:24] + struct.pack("<Q", epoch + seconds * 1000 // epoch_ms) + header[32:56]
+    checksum = ctypes.CDLL("libxxhash.so.0").XXH3_64bits
+    checksum.restype = ctypes.c_uint64
+    return fields + struct.pack("<Q", checksum(fields, ctypes.c_size_t(len(fields))))
+
+
+def test_a_restore_from_a_folder_takes_the_backup_with_the_newest_contents(folder):
+    def expect(code, *texts):
+        outcome = set_up_chooses(folder)
+        assert outcome[0] == code and all(text in outcome[1] for text in texts), (texts, outcome)
+
+    expect(1, "has no backup")
+    newest = Path(folder, "cairn-20010101T000000Z.cairn")
+    with Node() as node:
+        put(node, "park", json.dumps({"hunt": "park", "plane": "flat", "join": {"code": JOIN_CODE},
+                                      "treasures": [{"id": "cup", "code": "K7QXM2PLRA", "points": 1}]}))
+        for file in (folder + "/cairn-before-upgrade.cairn", str(newest)):
+            join(node, "park", JOIN_CODE)
+            back_up(node, file)
+        back_up(node, folder + "/cairn-20990102T000000Z.cairn.partial-000000001")
+    shutil.copy(folder + "/cairn-before-upgrade.cairn", folder + "/cairn-20990101T000000Z.cairn")
+    Path(folder, "cairn-20000101T000000Z.cairn").touch()
+    Path(folder, "notes.txt").write_text("not a backup")
+    expect(0, f"chose {newest} with 2. It is the newest of 3 backups, and 0 minutes old.", "warning: skipping")
+    code, output = set_up_chooses(folder + "/cairn-before-upgrade.cairn")
+    assert code == 0 and "cairn-before-upgrade.cairn with 1." in output, output
+
+    # It never falls back on an older backup by itself, and never guesses.
+    whole, doubtful = newest.read_bytes(), Path(folder, "cairn-20990103T000000Z.cairn")
+    newest.write_bytes(whole[:-1])
+    expect(1, f"{newest}: damaged", "an older file")
+    newest.write_bytes(whole)
+    doubtful.write_bytes(whole[:20])
+    expect(1, str(doubtful), "may be the newest")
+    doubtful.write_bytes(dated_later(whole, 86400))
+    expect(1, "a clock is or was wrong", f"{doubtful} or {newest}")
+    doubtful.unlink()
+    with Node() as node:
+        back_up(node, folder + "/a-new-machine.cairn")
+    expect(1, "has no players", f"a-new-machine.cairn or {newest}")
+
+
+def test_the_age_of_a_folders_newest_backup_is_stated(folder):
+    os.symlink(os.path.join(STORED, "first_backup", "backup.cairn"), folder + "/kept")
+    report = json.loads(run("cairnctl", "--json", "backup", "--verify", folder, code=0).stdout)
+    age = datetime.now(UTC) - datetime.strptime(report["as_of"] + "+0000", "%Y-%m-%d %H:%M:%S UTC%z")
+    assert abs(report["age_ms"] / 1000 - age.total_seconds()) < 60, report
+    days = int(re.search(r"and (\d+) days old", run("cairnctl", "backup", "--verify", folder, code=0).stdout)[1])
+    assert days in (age.days, age.days + 1), (days, age)
 
 
 # --- A cluster that people play on ---------------------------------------------------------------

@@ -75,6 +75,48 @@ def test_erasure_reaches_the_folder_but_a_loss_in_the_store_does_not(node: Node,
     assert stored(folder) == set(kept)
 
 
+def test_a_photo_store_is_refused_however_it_is_reached(node: Node, folder: str) -> None:
+    _, pictures = take_photos(node, 1)
+    store, = Path(node.data, "photos").iterdir()
+    Path(folder, "linked").mkdir()
+    Path(folder, "linked/photos").symlink_to(store.parent)
+    Path(folder, "deeper/photos").mkdir(parents=True)
+    Path(folder, "deeper/photos", store.name).symlink_to(store)
+    shutil.copytree(store.parent, folder + "/mounted/photos")  # nothing relates the two paths, as on another machine
+    for target in (node.data, str(store.parent), *(f"{folder}/{name}" for name in ("linked", "deeper", "mounted"))):
+        said = cairnctl(node, "backup", "--now", "--keep", "2", "--with-photos", target, code=1).stderr
+        assert "it is a photo store" in said and not list(Path(target).glob("*.cairn")), (target, said)
+    assert_readable(node, pictures)
+    shutil.rmtree(f"{folder}/mounted/photos/{store.name}/nodes")  # as the message advises for a store that is not used
+    assert (got := back_up(node, folder + "/mounted")["photos"]) == {"copied": 0, "deleted": 0, "missing": 0}, got
+
+
+def test_photos_that_are_newer_than_the_backup_stay(node: Node, folder: str) -> None:
+    """Each arrives when the backup is complete, and is about to update the folder's photos."""
+    phone = join(node, "park", CODE)
+    ticket = phone.upload(node, "t0", body_of(jpeg(), jpeg()))
+
+    def claim_and_back_up() -> None:
+        assert phone.claim(node, "t0", ticket, 1)["outcome"] == "found"
+        back_up(node, folder)
+
+    def take_and_copy() -> None:
+        name, = take_photos(node, 1)[1]
+        path = next(Path(node.data).rglob(name + ".jpg"))
+        shutil.copy(path, Path(folder, path.relative_to(node.data)))
+
+    for count, arrive in enumerate((claim_and_back_up, take_and_copy), 1):
+        def delay_the_report(exchange: Exchange) -> Response:
+            if exchange.method == "POST":
+                arrive()
+            return proxy.forward(exchange)
+
+        with Proxy(node) as proxy:
+            proxy.handler = delay_the_report
+            photos = back_up(proxy, folder)["photos"]
+        assert photos["deleted"] == 0 and len(stored(folder)) == count, (arrive.__name__, photos)
+
+
 def test_a_restore_has_its_photos_at_once_and_its_backups_leave_the_old_folder(node: Node, folder: str) -> None:
     _, pictures = take_photos(node, 3)
     report = back_up(node, folder)

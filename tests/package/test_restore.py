@@ -118,6 +118,7 @@ def test_a_lost_server_returns_on_another_machine(site: Site, stack: ExitStack) 
     new.type("systemctl unmask cairnd")
     print(output := new.type(REPLACE))
     assert "Copied 20 of 20 photos" in output and "WARNING" not in output, output
+    assert re.search(r"Restoring /var/backups/cairn/cairn-\w+\.cairn .* \d+ minutes? old", output), output
     [earlier] = re.findall(r"delete the backups of cluster (\w+)", output)
     new.type(f"rm -r /var/backups/cairn/photos/{earlier}")
     event.check()
@@ -143,7 +144,7 @@ def test_a_restore_after_setting_up_the_new_machine_finds_the_old_cluster(site: 
     advice = refuses(server, GO_BACK, "already contains")
     *move_aside, again = re.findall(r"(?m)^    (.*)", advice)
     server.type("\n".join(move_aside))
-    *_, file = refuses(server, again, "has no players").split()
+    [file] = re.findall(r"one of these files: \S+ or (\S+)", refuses(server, again, "has no players"))
     # The node's user cannot read this copy.
     server.type("mv /var/backups/cairn .; chown -R root: cairn")
     output = server.type(f"cairn-setup --restore cairn/{Path(file).name} {HOST}")

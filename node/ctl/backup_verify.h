@@ -1,0 +1,24 @@
+/* node/ctl/backup_verify.h -- `cairnctl backup --verify`: of a file, of a stream, or of the newest
+ * backup in a directory, which is the one that `cairn-setup --restore` takes. */
+#ifndef CAIRN_NODE_CTL_BACKUP_VERIFY_H
+#define CAIRN_NODE_CTL_BACKUP_VERIFY_H
+
+#include "cluster/hunt/engine_photos.h"
+#include "node/backup/backup_file.h"
+#include "node/ctl/client.h"
+
+/* Returns the members that every report of a backup has. */
+json_t *backup_describe(const char *file, const struct backup_head *head);
+
+/* `consequence` precedes the reason for a failure. `ret_photos` is as in backup_verify(). */
+struct ctl_answer backup_verify_descriptor(int fd, const char *name, const char *consequence,
+                                           struct named_photo **ret_photos);
+
+/* For a directory, the report also has `age_ms` and the number of `backups`. It fails rather than
+ * guess if the newest backup may not be the one that is wanted, and names the candidates. */
+struct ctl_answer backup_verify_path(const char *path);
+
+/* Prints the line about the age, if the report is a directory's. */
+void backup_show_age(const json_t *report);
+
+#endif
