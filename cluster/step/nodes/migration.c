@@ -57,16 +57,20 @@ bool migration_accepts(struct cluster *cluster, const struct level_peer *peer)
     return !migration->refused;
 }
 
-/* Returns the name of a member that has not advertised its level or is dead, or nullptr. */
-static const char *find_missing(const struct cluster *cluster)
+/* Lists and counts the members that have not advertised their level or are dead. A command replaces
+ * the previous one, so it must name them all. */
+static uint32_t list_missing(const struct cluster *cluster, char *names, size_t capacity)
 {
     struct cluster_level_view view;
     cluster_level_view(cluster, &view);
-    for (uint32_t i = 0; i < view.count; i++) {
+    uint32_t count = 0;
+    size_t used = 0;
+    for (uint32_t i = 0; i < view.count && used < capacity; i++) {
         if (view.waits == LEVEL_WAITS_FOR_NODES || membership_gone(cluster, view.nodes[i]))
-            return cluster_node_name(cluster, view.nodes[i]);
+            used += (size_t)snprintf(names + used, capacity - used, "%s%s", count++ > 0 ? "," : "",
+                                     cluster_node_name(cluster, view.nodes[i]));
     }
-    return nullptr;
+    return count;
 }
 
 void migration_tick(struct cluster *cluster)
@@ -79,14 +83,18 @@ void migration_tick(struct cluster *cluster)
         migration->note_ms = now_ms + LOG_AFTER_MS;
         cluster_note(cluster, NOTE_INFO, MIGRATING " to level %d", LEVEL_SERVED_MIN);
     }
-    const char *missing = find_missing(cluster);
+    char names[160];
+    const uint32_t missing = list_missing(cluster, names, sizeof names);
     migration->reason[0] = '\0';
-    if (missing == nullptr)
+    if (missing == 0)
         return;
     (void)snprintf(migration->reason, sizeof migration->reason,
-                   MIGRATING ", which waits for node %s: start it on this release or, if it is "
-                             "lost, run `cairnctl level raise --without %s`",
-                   missing, missing);
+                   missing == 1
+                       ? MIGRATING ", which waits for node %s: start it on this release or, if it "
+                                   "is lost, run `cairnctl level raise --without %s`"
+                       : MIGRATING ", which waits for nodes %s: start them on this release or, if "
+                                   "they are lost, run `cairnctl level raise --without %s`",
+                   names, names);
     if (now_ms < migration->note_ms)
         return;
     migration->note_ms = now_ms + LOG_AGAIN_MS;
