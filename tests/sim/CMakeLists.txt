@@ -38,12 +38,13 @@ endfunction()
 
 cairn_sim_run(sim_first_seeds --seed 1 --seeds 20)
 cairn_sim_run(sim_three_nodes --seed 1 --seeds 2 --nodes 3)
-cairn_sim_run(sim_more_three_nodes --seed 3 --seeds 12 --nodes 3)
-cairn_sim_run(sim_three_nodes_long --seed 15 --seeds 66 --nodes 3)
-cairn_sim_run(sim_five_nodes --seed 1 --seeds 10 --nodes 5)
+cairn_sim_run(sim_more_three_nodes --seed 3 --seeds 6 --nodes 3)
+cairn_sim_run(sim_three_nodes_long --seed 9 --seeds 72 --nodes 3)
+cairn_sim_run(sim_five_nodes --seed 1 --seeds 4 --nodes 5)
+cairn_sim_run(sim_five_nodes_long --seed 5 --seeds 6 --nodes 5)
 cairn_sim_run(sim_six_nodes --seed 1 --seeds 4 --nodes 6)
 cairn_sim_run(sim_six_nodes_long --seed 5 --seeds 6 --nodes 6)
-cairn_sim_run(sim_routes --seed 1 --seeds 10 --nodes 3 --routes)
+cairn_sim_run(sim_routes --seed 1 --seeds 4 --nodes 3 --routes)
 cairn_sim_run(sim_questions --seed 1 --seeds 4 --nodes 5 --questions)
 cairn_sim_run(sim_photos --seed 1 --seeds 3 --nodes 3 --photos)
 cairn_sim_run(sim_timers --seed 1 --seeds 3 --nodes 3 --timers)
@@ -51,7 +52,7 @@ cairn_sim_run(sim_gifts --seed 1 --seeds 3 --nodes 5 --seconds 4 --gifts --outag
 cairn_sim_run(sim_broken_links --seed 1 --seeds 6 --nodes 5 --seconds 4 --outage links)
 cairn_sim_run(sim_system_outage --seed 1 --seeds 6 --nodes 5 --seconds 4 --outage system)
 cairn_sim_run(sim_noisy --seed 1 --nodes 3 --noisy)
-cairn_sim_run(sim_noisy_level_11 --seed 1 --nodes 3 --noisy --level 11)
+cairn_sim_run(sim_two_releases --seed 1 --seeds 2 --nodes 3 --level 14)
 
 # Seeds that once failed. Each line has the arguments of cairn-sim, then # and the bug that it showed. A seed
 # whose world has timers or gifts needs --timers or --gifts.
@@ -84,8 +85,8 @@ cairn_sim_tests(cluster/step/reads queries queries_lists queries_moves queries_p
 cairn_sim_tests(cluster/step/hunts backlog deleting exchange files following frozen large_hunt organisers pausing rerun
     results rollout settle_faults settle_stories summary_deltas)
 cairn_sim_tests(cluster/step/hunts capacity LINKS cairn_node)
-cairn_sim_tests(cluster/step/nodes churn directories discovery grow leftovers level membership readiness rejoin
-    restarts system_changes time_jump traffic detours)
+cairn_sim_tests(cluster/step/nodes churn directories discovery grow leftovers level membership migration
+    readiness rejoin restarts system_changes time_jump traffic detours)
 cairn_sim_tests(cluster/step/replicas catch_up raise rebalance replace slow_disks unled worklists)
 cairn_sim_tests(cluster/step/replicas zones LINKS cairn_node)
 cairn_sim_tests(cluster/step/snapshots backup purge snapshot_send snapshots)
@@ -109,4 +110,5 @@ if(NOT CAIRN_SANITIZE)
     cairn_fewer_rounds(members CAIRN_SEEDS=60)
     cairn_fewer_rounds(planted CAIRN_PLANTED_ALL_WORLDS=0)
     cairn_fewer_rounds(what_if CAIRN_WHAT_IF_RARE=0)
+    cairn_fewer_rounds(world CAIRN_SEEDS=3)
 endif()

@@ -23,7 +23,7 @@ const char *argp_program_version = "cairn-sim " CAIRN_VERSION;
 struct options {
     uint64_t seed, seeds;
     uint32_t nodes, seconds;
-    bool json, trace, plain, routes, questions, noisy, guarantees, strict;
+    bool json, trace, plain, routes, questions, noisy, strict;
     uint32_t level;
     enum world_outage outage;
     enum world_feature photos, timers, gifts, raise;
@@ -56,8 +56,7 @@ static const struct argp_option choices[] = {
      "Inject only crashes, message loss and slow disks: no partitions, pauses, clock faults, full "
      "disks or joins",
      0},
-    {"routes", 'r', NULL, 0,
-     "Also generate codes, answers, routes, groups and late claims, once the level allows them", 0},
+    {"routes", 'r', NULL, 0, "Also generate codes, answers, routes, groups and late claims", 0},
     {"questions", 'q', NULL, 0,
      "Like --routes, with kinds of question, tips, skips, lobbies and grants as well", 0},
     {"photos", 'f', NULL, 0,
@@ -78,8 +77,7 @@ static const struct argp_option choices[] = {
      "some seeds)",
      0},
     {"level", 'l', "N", 0,
-     "Highest level that the nodes support; 1 is the first release's (default: the newest)", 0},
-    {"promises", 'e', NULL, 0, "Check P1 to P4 also below level 13, whose rules break them", 0},
+     "The level at which the cluster stays. Below the newest, its nodes are of two releases", 0},
     {"outage", 'o', "KIND", 0,
      "The lasting outage to aim for: none, range, system, both, minority, links, system-state or "
      "splits (default: drawn from the seed)",
@@ -157,16 +155,13 @@ static error_t parse(int key, char *text, struct argp_state *state)
         options->gifts = key == 'g' ? FEATURE_ALWAYS : FEATURE_NEVER;
         return 0;
     case 'l':
-        options->level = (uint32_t)option_number(text, 1, LEVEL_NEWEST, state);
+        options->level = (uint32_t)option_number(text, LEVEL_SERVED_MIN, LEVEL_NEWEST, state);
         return 0;
     case 'o':
         options->outage = parse_outage(text, state);
         return 0;
     case 'y':
         options->noisy = true;
-        return 0;
-    case 'e':
-        options->guarantees = true;
         return 0;
     case 'S':
         options->strict = true;
@@ -180,9 +175,8 @@ static error_t parse(int key, char *text, struct argp_state *state)
             argp_error(state,
                        "--nodes cannot be 2; with --plain or --level it must be 1, 3, 5 or 7, "
                        "because every node then holds every range");
-        if (options->noisy &&
-            (options->nodes < 3 || (options->level != 0 && options->level < LEVEL_ORGANISERS)))
-            argp_error(state, "--noisy needs at least three nodes, and level %d", LEVEL_ORGANISERS);
+        if (options->noisy && options->nodes < 3)
+            argp_error(state, "--noisy needs at least three nodes");
         return 0;
     case ARGP_KEY_ARG:
         argp_error(state, "unexpected argument '%s'", text);
@@ -277,11 +271,10 @@ static int work(const struct options *options, uint64_t seed, struct world_repor
         .seconds = options->seconds,
         .trace = options->trace,
         .plain = options->plain,
-        .codes = options->routes && (options->level == 0 || options->level >= LEVEL_ROUTES),
+        .codes = options->routes,
         .routes = options->routes,
         .questions = options->questions,
         .noisy = options->noisy,
-        .guarantees = options->guarantees,
         .strict = options->strict,
         .level = options->level,
         .outage = options->outage,
@@ -444,7 +437,7 @@ static void print_lasting(const struct world_report *total)
     (void)printf("; probes %llu; upgrades during a publication %llu\n",
                  (unsigned long long)total->probes, (unsigned long long)total->rose_in_rollout);
     (void)printf(
-        "  P5: broken links %llu, messages relayed %llu; restarts without the system group %llu\n",
+        "  G11: broken links %llu, messages relayed %llu; restarts without the system group %llu\n",
         (unsigned long long)total->broken_links, (unsigned long long)total->relayed,
         (unsigned long long)total->restarts_in_s);
 }
@@ -452,14 +445,14 @@ static void print_lasting(const struct world_report *total)
 static void print_guarantees(const struct world_report *total)
 {
     static const char *const labels[CHECKER_COUNTS] = {
-        [CHECKER_CLAIMS_SETTLED] = "  P1, P2: claims settled",
+        [CHECKER_CLAIMS_SETTLED] = "  G3: claims settled",
         [CHECKER_CLAIMS_OUTDATED] = ", accepted under an outdated supply",
         [CHECKER_UNITS_FREED] = "; units freed",
         [CHECKER_SOLD_OUTS] = "; sold out",
-        [CHECKER_FINAL_BOARDS] = "\n  P3: final boards",
+        [CHECKER_FINAL_BOARDS] = "\n  G4: final boards",
         [CHECKER_BOARDS_COMPARED] = ", compared with later ones",
         [CHECKER_HUNTS_FINISHED] = "; hunts final at the end",
-        [CHECKER_CLAIMS_TIMED] = "\n  P4: claims under a confirmed closing time",
+        [CHECKER_CLAIMS_TIMED] = "\n  G4: claims under a confirmed closing time",
         [CHECKER_CLAIMS_RETIMED] = ", decided by it before its epoch",
     };
     for (int i = 0; i < CHECKER_COUNTS; i++)

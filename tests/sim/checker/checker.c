@@ -8,7 +8,8 @@
 void checker_reject(struct checker_verdict *verdict, enum checker_guarantee guarantee,
                     const char *format, ...)
 {
-    static const char *const names[CHECKER_GUARANTEES] = {"P1", "P2", "P3", "P4", "progress"};
+    static const char *const names[CHECKER_GUARANTEES] = {"G3 (supply)", "G3 (order)", "G4 (final)",
+                                                          "G4 (closing)", "G11"};
     char *text = verdict->violations[guarantee];
     if (text[0] != '\0')
         return;

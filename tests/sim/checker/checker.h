@@ -1,4 +1,4 @@
-/* tests/sim/checker/checker.h -- A history checker for P1 to P4 (docs/guarantees.md), written from
+/* tests/sim/checker/checker.h -- A history checker for G3 and G4 (docs/guarantees.md), written from
  * the user's side.
  *
  * A history holds one hunt's requests and responses, with only what the HTTP API shows. The checker
@@ -69,9 +69,6 @@ struct checker_board {
 struct checker_history {
     uint64_t epoch_us;
     uint32_t treasures;
-    /* The guarantees hold for the epochs that begin, and the requests that are sent, from then on.
-     * CHECKER_NEVER: only progress is checked. */
-    uint64_t from_us;
     /* The cluster was left alone until it had settled this epoch, and all events were then read. */
     uint64_t last_epoch;
     const struct checker_change *changes; /* in the order of their sending */
@@ -83,10 +80,10 @@ struct checker_history {
 };
 
 enum checker_guarantee {
-    CHECKER_P1,
-    CHECKER_P2,
-    CHECKER_P3,
-    CHECKER_P4,
+    CHECKER_SUPPLY,
+    CHECKER_ORDER,
+    CHECKER_FINAL,
+    CHECKER_CLOSING,
     CHECKER_PROGRESS,
     CHECKER_GUARANTEES,
 };

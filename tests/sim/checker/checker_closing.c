@@ -1,4 +1,4 @@
-/* P4: a confirmed closing time holds for every claim that is sent afterwards, and is answered
+/* G4: a confirmed closing time holds for every claim that is sent afterwards, and is answered
  * before the next change is sent. */
 #include <inttypes.h>
 #include <stddef.h>
@@ -30,7 +30,7 @@ static void check_claims(const struct checker_history *history, uint32_t at,
     for (uint32_t i = 0; i < history->receipt_count; i++) {
         const struct checker_receipt *receipt = &history->receipts[i];
         if (receipt->sent_us <= change->write.acknowledged_us || receipt->read_us >= until_us ||
-            receipt->sent_us < history->from_us || receipt->outcome == CHECKER_SOLD_OUT)
+            receipt->outcome == CHECKER_SOLD_OUT)
             continue;
         verdict->counts[CHECKER_CLAIMS_TIMED] += change->closes_us != CHECKER_NEVER;
         verdict->counts[CHECKER_CLAIMS_RETIMED] +=
@@ -38,7 +38,7 @@ static void check_claims(const struct checker_history *history, uint32_t at,
             checker_epoch(history, receipt->hlc) < change->active_from_epoch;
         if (contradicts(receipt, change))
             checker_reject(
-                verdict, CHECKER_P4,
+                verdict, CHECKER_CLOSING,
                 "a claim that was sent %" PRIu64 " ms after version %u was confirmed "
                 "was %s its closing time (hlc %" PRIu64 ", range %u)",
                 (receipt->sent_us - change->write.acknowledged_us) / 1000, change->version,

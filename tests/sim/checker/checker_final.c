@@ -1,4 +1,4 @@
-/* P3: a final board is complete, belongs to a hunt that has ended, and changes only through a
+/* G4: a final board is complete, belongs to a hunt that has ended, and changes only through a
  * write. A write can explain only what is read after it was sent, and only if it was not
  * acknowledged before the board's epoch ended. */
 #include <inttypes.h>
@@ -92,7 +92,7 @@ static void check_ended(const struct checker_history *history, const struct chec
                         : is_held(history, board, end_us)       ? "a pause holds the hunt"
                                                                 : "";
     if (fault[0] != '\0')
-        checker_reject(verdict, CHECKER_P3,
+        checker_reject(verdict, CHECKER_FINAL,
                        "n%u calls the board of epoch %" PRIu64 " final, although %s", board->node,
                        board->epoch, fault);
 }
@@ -130,7 +130,7 @@ static void check_stands(const struct checker_history *history, const struct che
         const struct checker_receipt *receipt = &history->receipts[i];
         if (checker_accepted(receipt) && receipt->read_us < until_us &&
             checker_epoch(history, receipt->hlc) > board->epoch)
-            checker_reject(verdict, CHECKER_P3,
+            checker_reject(verdict, CHECKER_FINAL,
                            "n%u calls the board of epoch %" PRIu64
                            " final, but a claim was accepted in epoch %" PRIu64,
                            board->node, board->epoch, checker_epoch(history, receipt->hlc));
@@ -142,13 +142,13 @@ static void check_stands(const struct checker_history *history, const struct che
             continue;
         compared |= later->epoch > board->epoch;
         if (later->digest != board->digest || later->players != board->players)
-            checker_reject(verdict, CHECKER_P3,
+            checker_reject(verdict, CHECKER_FINAL,
                            "n%u calls the board of epoch %" PRIu64 " final, but that of epoch "
                            "%" PRIu64 " at n%u differs (%" PRIu64 " players, then %" PRIu64 ")",
                            board->node, board->epoch, later->epoch, later->node, board->players,
                            later->players);
         if (!later->final)
-            checker_reject(verdict, CHECKER_P3,
+            checker_reject(verdict, CHECKER_FINAL,
                            "n%u calls the board of epoch %" PRIu64 " final, but n%u withdraws that "
                            "for epoch %" PRIu64,
                            board->node, board->epoch, later->node, later->epoch);
@@ -198,7 +198,7 @@ void checker_check_final(const struct checker_history *history, struct checker_v
     uint64_t checked = CHECKER_NEVER; /* an epoch's other boards were compared with that one */
     for (uint32_t i = 0; i < history->board_count; i++) {
         const struct checker_board *board = &history->boards[i];
-        if (!board->final || !checker_covers(history, board->epoch))
+        if (!board->final)
             continue;
         verdict->counts[CHECKER_FINAL_BOARDS]++;
         check_ended(history, board, verdict);

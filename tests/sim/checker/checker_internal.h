@@ -19,11 +19,6 @@ static inline uint64_t checker_epoch(const struct checker_history *history, uint
     return checker_stamp_us(hlc) / history->epoch_us;
 }
 
-static inline bool checker_covers(const struct checker_history *history, uint64_t epoch)
-{
-    return epoch * history->epoch_us >= history->from_us;
-}
-
 /* Returns true if the write was acknowledged by that time, on every clock. */
 static inline bool checker_acknowledged_by(const struct checker_write *write, uint64_t us)
 {

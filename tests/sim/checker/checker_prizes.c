@@ -1,4 +1,4 @@
-/* P1 and P2: some non-decreasing choice of one publication per epoch must explain every result.
+/* G3: some non-decreasing choice of one publication per epoch must explain every result.
  * In the order (hlc, range), a pending claim wins if and only if the prize has fewer winners than
  * its supply. A void frees its unit from the next epoch on.
  *
@@ -68,7 +68,7 @@ static void merge(struct prize_check *check, struct checker_receipt *claim,
         return;
     }
     if (claim->outcome == CHECKER_WON && receipt->outcome == CHECKER_LOST)
-        checker_reject(check->verdict, CHECKER_P2,
+        checker_reject(check->verdict, CHECKER_ORDER,
                        "a claim has both won and lost (hlc %" PRIu64 ", range %u)", claim->hlc,
                        claim->range);
     claim->outcome = receipt->outcome;
@@ -159,7 +159,7 @@ static void reject_claim(const struct prize_check *check, const struct checker_c
                          const struct checker_receipt *claim)
 {
     const bool won = claim->outcome == CHECKER_WON;
-    checker_reject(check->verdict, won ? CHECKER_P1 : CHECKER_P2,
+    checker_reject(check->verdict, won ? CHECKER_SUPPLY : CHECKER_ORDER,
                    "a claim on treasure %u %s in epoch %" PRIu64 " after %u winners, with a supply "
                    "of %u in version %u, and no later version explains it (hlc %" PRIu64
                    ", range %u)",
@@ -186,7 +186,7 @@ static const struct checker_change *explain(struct prize_check *check,
         }
     }
     if (earliest == NULL) {
-        checker_reject(check->verdict, CHECKER_P1,
+        checker_reject(check->verdict, CHECKER_SUPPLY,
                        "epoch %" PRIu64 " has claims, but no version may apply", claims->epoch);
         return NULL;
     }
@@ -206,7 +206,7 @@ static void check_sold_out(const struct prize_check *check, const struct checker
     const uint64_t epoch = checker_epoch(history, claim->hlc);
     check->verdict->counts[CHECKER_SOLD_OUTS] += own != NULL;
     if (own != NULL && check->prizes[claim->treasure].most < own->supplies[claim->treasure])
-        checker_reject(check->verdict, CHECKER_P2,
+        checker_reject(check->verdict, CHECKER_ORDER,
                        "treasure %u was `sold_out` in epoch %" PRIu64
                        " with %u winners, and a supply of %u in version %u",
                        claim->treasure, epoch, check->prizes[claim->treasure].most,
@@ -215,7 +215,7 @@ static void check_sold_out(const struct prize_check *check, const struct checker
         const struct checker_change *change = &history->changes[i];
         if (change->confirmed && change->version > claim->version &&
             change->active_from_epoch <= epoch && change->write.acknowledged_us < claim->sent_us)
-            checker_reject(check->verdict, CHECKER_P2,
+            checker_reject(check->verdict, CHECKER_ORDER,
                            "treasure %u was `sold_out` by version %u in epoch %" PRIu64
                            ", after version %u was confirmed",
                            claim->treasure, claim->version, epoch, change->version);
@@ -258,7 +258,7 @@ static void check_finds(const struct checker_history *history, struct checker_ve
         const struct checker_change *own =
             find->outcome == CHECKER_FOUND ? find_version(history, find->version) : NULL;
         if (own != NULL && own->supplies[find->treasure] > 0)
-            checker_reject(verdict, CHECKER_P1,
+            checker_reject(verdict, CHECKER_SUPPLY,
                            "treasure %u was given without settlement (hlc %" PRIu64 ", range %u)",
                            find->treasure, find->hlc, find->range);
     }
@@ -286,8 +286,7 @@ void checker_check_prizes(const struct checker_history *history, struct checker_
         while (freed < check.void_count &&
                checker_epoch(history, check.voids[freed].voided_hlc) < claims.epoch)
             check.prizes[check.voids[freed++].treasure].winners--;
-        if (checker_covers(history, claims.epoch))
-            check_epoch(&check, &claims);
+        check_epoch(&check, &claims);
         award(&check, &claims);
     }
     verdict->counts[CHECKER_UNITS_FREED] = freed;

@@ -112,7 +112,7 @@ static void assert_accepted(void)
     assert_verdict("", "");
 }
 
-/* --- P1 and P2 -------------------------------------------------------------------------------- */
+/* --- G3 --------------------------------------------------------------------------------------- */
 
 TEST(the_earliest_claims_win_up_to_the_supply)
 {
@@ -124,7 +124,7 @@ TEST(the_earliest_claims_win_up_to_the_supply)
     assert_accepted();
     assert_int_equal(verdict.counts[CHECKER_CLAIMS_SETTLED], 3);
     claim(5100, CHECKER_WON);
-    assert_verdict("P1", "won in epoch 5 after 2 winners");
+    assert_verdict("G3 (supply)", "won in epoch 5 after 2 winners");
 }
 
 TEST(a_later_claim_may_not_win_the_unit_of_an_earlier_one)
@@ -132,7 +132,7 @@ TEST(a_later_claim_may_not_win_the_unit_of_an_earlier_one)
     publish(0, 100, 1, OPEN);
     claim(3100, CHECKER_LOST);
     claim(3100, CHECKER_WON)->range = 1;
-    assert_verdict("P2", "lost in epoch 3 after 0 winners");
+    assert_verdict("G3 (order)", "lost in epoch 3 after 0 winners");
 }
 
 TEST(a_lowered_supply_governs_the_epochs_that_begin_after_its_acknowledgement)
@@ -145,9 +145,7 @@ TEST(a_lowered_supply_governs_the_epochs_that_begin_after_its_acknowledgement)
     assert_accepted();
     assert_int_equal(verdict.counts[CHECKER_CLAIMS_OUTDATED], 1);
     receipts[2].outcome = CHECKER_WON;
-    assert_verdict("P1", "with a supply of 1 in version 2");
-    history.from_us = us(9000);
-    assert_accepted();
+    assert_verdict("G3 (supply)", "with a supply of 1 in version 2");
 }
 
 TEST(a_raised_supply_applies_neither_late_nor_early)
@@ -156,10 +154,10 @@ TEST(a_raised_supply_applies_neither_late_nor_early)
     publish(3000, 3100, 3, OPEN);
     claim(4100, CHECKER_WON);
     claim(5100, CHECKER_LOST);
-    assert_verdict("P2", "with a supply of 3");
+    assert_verdict("G3 (order)", "with a supply of 3");
     history.receipt_count--;
     claim(4200, CHECKER_WON);
-    assert_verdict("P1", "with a supply of 1");
+    assert_verdict("G3 (supply)", "with a supply of 1");
 }
 
 TEST(an_unanswered_publication_may_apply_but_is_never_reverted)
@@ -170,7 +168,7 @@ TEST(an_unanswered_publication_may_apply_but_is_never_reverted)
     claim(9100, CHECKER_LOST);
     assert_accepted();
     claim(10100, CHECKER_WON);
-    assert_verdict("P1", "with a supply of 0");
+    assert_verdict("G3 (supply)", "with a supply of 0");
 }
 
 TEST(a_void_frees_its_unit_from_the_next_epoch)
@@ -182,7 +180,7 @@ TEST(a_void_frees_its_unit_from_the_next_epoch)
     claim(7100, CHECKER_WON);
     assert_accepted();
     receipts[3].outcome = CHECKER_LOST;
-    assert_verdict("P2", "lost in epoch 7");
+    assert_verdict("G3 (order)", "lost in epoch 7");
 }
 
 TEST(sold_out_is_checked_against_its_own_version_until_a_raise_is_confirmed)
@@ -190,44 +188,44 @@ TEST(sold_out_is_checked_against_its_own_version_until_a_raise_is_confirmed)
     publish(0, 100, 1, OPEN);
     struct checker_change *raise = publish(3000, 3100, 3, OPEN);
     claim(6100, CHECKER_SOLD_OUT);
-    assert_verdict("P2", "with 0 winners");
+    assert_verdict("G3 (order)", "with 0 winners");
     claim(2100, CHECKER_WON);
     assert_accepted();
     raise->confirmed = true;
-    assert_verdict("P2", "after version 2 was confirmed");
+    assert_verdict("G3 (order)", "after version 2 was confirmed");
 }
 
 TEST(a_prize_is_never_found_without_settlement)
 {
     publish(0, 100, 1, OPEN);
     claim(3100, CHECKER_FOUND);
-    assert_verdict("P1", "without settlement");
+    assert_verdict("G3 (supply)", "without settlement");
 }
 
 TEST(a_claim_must_settle_once)
 {
     publish(0, 100, 0, OPEN);
     claim(3100, CHECKER_PENDING);
-    assert_verdict("progress", "never settled");
+    assert_verdict("G11", "never settled");
     claim(3100, CHECKER_LOST);
     assert_accepted();
     claim(3100, CHECKER_WON);
-    assert_verdict("P2", "both won and lost");
+    assert_verdict("G3 (order)", "both won and lost");
 }
 
-/* --- P3 --------------------------------------------------------------------------------------- */
+/* --- G4: final -------------------------------------------------------------------------------- */
 
 TEST(a_final_board_changes_only_through_a_write_after_its_epoch)
 {
     publish(0, 100, 0, 5000);
     board(6, true, 1);
     board(9, true, 2);
-    assert_verdict("P3", "that of epoch 9 at n0 differs");
+    assert_verdict("G4 (final)", "that of epoch 9 at n0 differs");
     history.write_count = 1;
     writes[0] = write_at(6000, 6100);
-    assert_verdict("P3", "differs");
+    assert_verdict("G4 (final)", "differs");
     writes[0] = write_at(11000, 11100);
-    assert_verdict("P3", "differs");
+    assert_verdict("G4 (final)", "differs");
     writes[0] = write_at(6000, 7100);
     assert_accepted();
     writes[0] = write_at(1000, NO_REPLY);
@@ -239,7 +237,7 @@ TEST(no_claim_is_accepted_after_a_final_board)
     publish(0, 100, 0, 5000);
     board(6, true, 1);
     claim(8100, CHECKER_FOUND);
-    assert_verdict("P3", "a claim was accepted in epoch 8");
+    assert_verdict("G4 (final)", "a claim was accepted in epoch 8");
     publish(7000, 7100, 0, OPEN);
     assert_accepted();
 }
@@ -249,11 +247,11 @@ TEST(a_board_is_not_final_after_an_acknowledged_extension)
     publish(0, 100, 0, 5000);
     struct checker_change *extension = publish(4000, 4100, 0, OPEN);
     board(6, true, 1);
-    assert_verdict("P3", "the hunt is open");
+    assert_verdict("G4 (final)", "the hunt is open");
     extension->write.acknowledged_us = us(7500);
     assert_accepted();
     boards[0].complete = false;
-    assert_verdict("P3", "it is partial");
+    assert_verdict("G4 (final)", "it is partial");
 }
 
 TEST(a_board_is_not_final_while_a_pause_holds_the_hunt)
@@ -261,7 +259,7 @@ TEST(a_board_is_not_final_while_a_pause_holds_the_hunt)
     publish(0, 100, 0, 5000);
     struct checker_change *pause = change(CHECKER_PAUSE, 4000, 4100);
     board(6, true, 1);
-    assert_verdict("P3", "a pause holds");
+    assert_verdict("G4 (final)", "a pause holds");
     pause->since_us = us(5000);
     assert_accepted();
     pause->since_us = us(4000);
@@ -279,7 +277,7 @@ TEST(a_pause_that_is_acknowledged_after_the_end_may_lapse)
     board(10, true, 2);
     assert_accepted();
     pause->since_us = us(5050); /* it cannot lapse, so it holds the added time */
-    assert_verdict("P3", "a pause holds");
+    assert_verdict("G4 (final)", "a pause holds");
 }
 
 TEST(an_unanswered_pause_does_not_let_a_final_board_change_or_stop_being_final)
@@ -288,24 +286,24 @@ TEST(an_unanswered_pause_does_not_let_a_final_board_change_or_stop_being_final)
     change(CHECKER_PAUSE, 4900, NO_REPLY);
     board(6, true, 1);
     struct checker_board *later = board(9, true, 2);
-    assert_verdict("P3", "that of epoch 9 at n0 differs");
+    assert_verdict("G4 (final)", "that of epoch 9 at n0 differs");
     later->digest = 1;
     assert_accepted();
     later->final = false;
-    assert_verdict("P3", "withdraws that for epoch 9");
+    assert_verdict("G4 (final)", "withdraws that for epoch 9");
 }
 
 TEST(a_hunt_that_has_ended_must_become_final)
 {
     publish(0, 100, 0, 5000);
-    assert_verdict("progress", "no node has a board");
+    assert_verdict("G11", "no node has a board");
     board(19, false, 1);
-    assert_verdict("progress", "is not final");
+    assert_verdict("G11", "is not final");
     board(20, true, 1);
     assert_accepted();
 }
 
-/* --- P4 --------------------------------------------------------------------------------------- */
+/* --- G4: closing ------------------------------------------------------------------------------ */
 
 TEST(a_confirmed_end_stops_the_claims_that_are_sent_afterwards)
 {
@@ -317,7 +315,7 @@ TEST(a_confirmed_end_stops_the_claims_that_are_sent_afterwards)
     assert_accepted();
     assert_int_equal(verdict.counts[CHECKER_CLAIMS_RETIMED], 1);
     claim(25300, CHECKER_FOUND);
-    assert_verdict("P4", "accepted beyond");
+    assert_verdict("G4 (closing)", "accepted beyond");
     end->late_us = us(400);
     assert_accepted();
     end->late_us = 0;
@@ -330,7 +328,7 @@ TEST(a_confirmed_extension_holds_until_the_next_change_is_sent)
     publish(0, 100, 0, 5000);
     publish(4500, 4600, 0, 60000)->confirmed = true;
     claim(5100, CHECKER_ENDED);
-    assert_verdict("P4", "told `ended` before");
+    assert_verdict("G4 (closing)", "told `ended` before");
     publish(5101, NO_REPLY, 0, 5000);
     assert_accepted();
 }

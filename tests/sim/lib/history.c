@@ -492,7 +492,7 @@ static void void_any(struct history *history, struct history_hunt *hunt)
         history_settle(history);
     }
     if (history->gives && (hunt->timed || hunt->join_max > 0) && !hunt->paused &&
-        system_state_level(system_of(history)) >= LEVEL_GIFTS && rng_chance(&history->rng, 1, 2))
+        rng_chance(&history->rng, 1, 2))
         give(history, hunt);
     race(history, hunt);
 }
@@ -565,13 +565,11 @@ static void freeze_or_reveal(struct history *history, struct history_hunt *hunt)
 static void upload(struct history *history, uint32_t id)
 {
     struct history_hunt *hunt = &history->now.hunts[id];
-    const bool can_join = system_state_level(system_of(history)) >= LEVEL_TOKENS;
     if (hunt->serial == 0) {
         *hunt = (struct history_hunt){.serial = ++history->serials};
         hunt->supply = (uint32_t)rng_between(&history->rng, 1, 2);
-        hunt->join_max = can_join && rng_chance(&history->rng, 1, 2) ? 5 : 0;
-        hunt->timed = system_state_level(system_of(history)) >= LEVEL_TIMERS &&
-                      rng_chance(&history->timers, 3, 4);
+        hunt->join_max = rng_chance(&history->rng, 1, 2) ? 5 : 0;
+        hunt->timed = rng_chance(&history->timers, 3, 4);
     }
     if (hunt->version != 0 || rng_chance(&history->freezes, 1, 2))
         freeze_or_reveal(history, hunt);
@@ -582,12 +580,9 @@ static void upload(struct history *history, uint32_t id)
 
 static void pause_or_resume(struct history *history, struct history_hunt *hunt)
 {
-    const bool may_extend =
-        hunt->frozen_at_ms == 0 || system_state_level(system_of(history)) >= LEVEL_FROZEN_FIXED;
-    send_order(history,
-               (struct hunt_command){.kind = hunt->paused ? HUNT_RESUME : HUNT_PAUSE,
-                                     .hunt = hunt->number,
-                                     .extends = rng_chance(&history->rng, 1, 2) && may_extend});
+    send_order(history, (struct hunt_command){.kind = hunt->paused ? HUNT_RESUME : HUNT_PAUSE,
+                                              .hunt = hunt->number,
+                                              .extends = rng_chance(&history->rng, 1, 2)});
     if (hunt->paused)
         hunt->version = await_version(history);
     else
@@ -761,7 +756,7 @@ struct history *history_new(uint64_t seed)
     sim->settings.replace_after_ms = 3600 * 1000;
     sim->snapshot_bytes = rng_chance(rng, 1, 2) ? 8000 : 0;
     const uint32_t level =
-        rng_chance(rng, 1, 4) ? (uint32_t)rng_between(rng, LEVEL_HUNT_COMMANDS, LEVEL_NEWEST) : 0;
+        rng_chance(rng, 1, 4) ? (uint32_t)rng_between(rng, LEVEL_SERVED_MIN, LEVEL_NEWEST) : 0;
     for (uint32_t node = 0; node < nodes; node++)
         sim->nodes[node].knows = level;
     sim_found(sim, 1);

@@ -234,7 +234,7 @@ static void post(struct sim *sim, uint32_t from, const struct effect *effect)
         enqueue(sim, from, to, effect, SIM_LATE);
 }
 
-/* Checks durability (P1) at the moment of the acknowledgement. */
+/* Checks durability (G1) at the moment of the acknowledgement. */
 static void check_durable(const struct sim *sim, const struct result *result)
 {
     if (!outcome_accepted(result->outcome))
@@ -521,7 +521,7 @@ void sim_found(struct sim *sim, uint32_t founders)
         .found = {.settings = &sim->settings,
                   .members = sim->members,
                   .count = founders,
-                  .level = sim->nodes[0].knows,
+                  .level = sim->founding_level != 0 ? sim->founding_level : sim->nodes[0].knows,
                   .live = founding_settings(sim)},
     };
     for (uint32_t i = 0; i < founders; i++) {
@@ -538,26 +538,26 @@ void sim_init_with_snapshots(struct sim *sim, uint32_t nodes, uint32_t ranges, u
     sim_found(sim, nodes);
 }
 
+static void set_level(struct sim *sim, uint32_t level)
+{
+    sim->founding_level = level;
+    for (uint32_t i = 0; i < sim->count && level >= LEVEL_SERVED_MIN; i++)
+        sim->nodes[i].knows = level;
+}
+
 void sim_init_at(struct sim *sim, uint32_t level, uint32_t nodes, uint32_t ranges,
                  uint32_t epoch_ms)
 {
     lay_out(sim, nodes, ranges, epoch_ms, 0);
-    for (uint32_t i = 0; i < nodes; i++)
-        sim->nodes[i].knows = level;
+    set_level(sim, level);
     sim_found(sim, nodes);
-}
-
-void sim_init_old(struct sim *sim, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
-{
-    sim_init_at(sim, 1, nodes, ranges, epoch_ms);
 }
 
 void sim_init_alone_at(struct sim *sim, uint32_t level, uint32_t nodes, uint32_t replicas,
                        uint32_t ranges, uint32_t epoch_ms)
 {
     lay_out(sim, nodes, ranges, epoch_ms, 0);
-    for (uint32_t i = 0; i < nodes; i++)
-        sim->nodes[i].knows = level;
+    set_level(sim, level);
     sim->settings.founding_replicas = replicas;
     sim->spread_after_ms = SPREAD_AFTER_MS;
     sim_found(sim, 1);

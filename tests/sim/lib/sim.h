@@ -65,9 +65,6 @@ struct sim_node {
     bool forgot[SIM_NODES_MAX]; /* it forgets that node's address on restart */
 };
 
-/* The last level at which a rollout is a two-phase commit (cluster/step/hunts/promises.h). */
-#define SIM_TWO_PHASE (LEVEL_VERSIONS - 1)
-
 /* The result of a DEFINE. */
 struct sim_defined {
     uint64_t request_id;
@@ -104,6 +101,7 @@ struct sim {
     uint32_t founded;         /* clusters founded through sim_start_founder */
     uint32_t spread_after_ms; /* for later boots; 0: no leader rebalancing */
     uint32_t level_wait_ms;   /* for later boots */
+    uint32_t founding_level;  /* 0: the highest that the first node supports */
     uint32_t round_trip_ms;   /* cluster_config, for later boots, and the founding value */
     uint32_t trips_ms[SIM_NODES_MAX][SIM_NODES_MAX]; /* added round trip between two nodes */
     bool relays; /* messages take the detours that their senders choose, around `drops_to` */
@@ -142,11 +140,10 @@ void sim_init(struct sim *sim, uint32_t nodes, uint32_t ranges, uint32_t epoch_m
 /* Like sim_init, but groups take a snapshot after every `snapshot_bytes` of log. */
 void sim_init_with_snapshots(struct sim *sim, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms,
                              uint32_t snapshot_bytes);
-/* Like sim_init, with nodes that support only up to this level; 0: the newest. */
+/* Like sim_init, with nodes that support only up to this level; 0: the newest. Below
+ * LEVEL_SERVED_MIN, the nodes are the newest, and migrate the founding record. */
 void sim_init_at(struct sim *sim, uint32_t level, uint32_t nodes, uint32_t ranges,
                  uint32_t epoch_ms);
-/* The same for level 1. */
-void sim_init_old(struct sim *sim, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms);
 /* Founds a cluster on the first node alone. The others are off until sim_join. */
 void sim_init_alone(struct sim *sim, uint32_t nodes, uint32_t replicas, uint32_t ranges,
                     uint32_t epoch_ms);

@@ -4,14 +4,16 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 #include "cluster/system/system_state.h"
 #include "cluster/values/record.h"
+#include "tests/lib/environment.h"
 #include "tests/lib/test.h"
 #include "tests/sim/world/slow_share.h"
 #include "tests/sim/world/world.h"
 
-#define SEEDS 6
+#define SEEDS environment_number("CAIRN_SEEDS", 6)
 
 /* Runs must be long enough: early faults can delay all play for a long time. */
 static struct world_report run(uint64_t seed, uint32_t nodes)
@@ -20,19 +22,6 @@ static struct world_report run(uint64_t seed, uint32_t nodes)
     struct world_report report;
     world_run(&options, &report);
     return report;
-}
-
-TEST(a_world_without_mutations_passes)
-{
-    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
-        for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
-            const struct world_report report = run(seed, nodes);
-            if (report.failed)
-                fail_msg("seed=%llu nodes=%u: %s", (unsigned long long)seed, nodes, report.failure);
-            assert_true(report.acknowledged > 0);
-            assert_true(report.entries > 0);
-        }
-    }
 }
 
 TEST(misnumbered_actions_lock_no_player_out)
@@ -132,10 +121,9 @@ TEST(codes_are_judged_alike_everywhere)
     }
 }
 
-/* Some of these clusters rise to the newest level while their players answer. */
 TEST(questions_and_grants_match_the_model_under_faults)
 {
-    /* Only the rise to LEVEL_QUESTIONS takes this path. test_differential.c demands it. */
+    /* Only a migration takes this path. test_differential.c demands it. */
     struct world_report sum = {.paths.counts[MODEL_PATH_NAMED_RETRY] = 1};
     const char *missed = "anything";
     for (uint64_t seed = 1; missed != NULL; seed++) {
@@ -344,13 +332,13 @@ TEST(the_availability_table_holds_in_every_kind_of_outage)
     }
 }
 
-static struct world_report run_splits(uint64_t seed, uint32_t level)
+static struct world_report run_splits(uint64_t seed, enum world_mutation mutation)
 {
     const struct world_options options = {.seed = seed,
                                           .nodes = 5,
                                           .seconds = 2,
-                                          .level = level,
-                                          .guarantees = true,
+                                          .level = LEVEL_NEWEST,
+                                          .mutation = mutation,
                                           .outage = OUTAGE_SPLITS,
                                           .gifts = seed % 2 == 1 ? FEATURE_ALWAYS : FEATURE_NEVER};
     struct world_report report;
@@ -358,20 +346,22 @@ static struct world_report run_splits(uint64_t seed, uint32_t level)
     return report;
 }
 
-TEST(level_12_violates_each_of_the_guarantees_p1_to_p4)
+static void assert_checker_rejects(enum world_mutation mutation, const char *guarantee)
 {
-    bool broken[CHECKER_GUARANTEES] = {false};
-    uint64_t seed = 1;
-    for (int guarantee = CHECKER_P1; guarantee <= CHECKER_P4; guarantee++) {
-        while (!broken[guarantee]) {
-            if (seed > 20)
-                fail_msg("P%d was never broken", guarantee + 1);
-            const struct world_report report = run_splits(seed++, LEVEL_VERSIONS);
-            for (int i = 0; i < CHECKER_GUARANTEES; i++)
-                broken[i] |= report.broken[i];
-        }
+    struct world_report report = {0};
+    for (uint64_t seed = 1; strstr(report.failure, guarantee) == NULL; seed++) {
+        if (seed > 20)
+            fail_msg("%s was never violated; the last failure: '%s'", guarantee, report.failure);
+        report = run_splits(seed, mutation);
     }
-    assert_false(broken[CHECKER_PROGRESS]);
+}
+
+TEST(the_checker_sees_enough_of_splits_to_reject_each_violation)
+{
+    assert_checker_rejects(WORLD_LOWER_SUPPLIES, "G3 (supply)");
+    assert_checker_rejects(WORLD_RAISE_SUPPLIES, "G3 (order)");
+    assert_checker_rejects(WORLD_BELIEVE_PAUSE, "G4 (final)");
+    assert_checker_rejects(WORLD_ADVANCE_CLOSING, "G4 (closing)");
 }
 
 TEST(splits_exercise_every_guarantee)
@@ -386,7 +376,7 @@ TEST(splits_exercise_every_guarantee)
                          count, (unsigned long long)checked[count], (unsigned long long)sides,
                          (unsigned long long)passed_on, (unsigned long long)accepted,
                          gifts_competed);
-            const struct world_report report = run_splits(seed, LEVEL_NEWEST);
+            const struct world_report report = run_splits(seed, WORLD_TRUE);
             if (report.failed)
                 fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
             for (int i = 0; i < CHECKER_COUNTS; i++)
@@ -407,7 +397,7 @@ TEST(splits_make_pauses_late_for_some_ranges_and_for_all)
     for (uint64_t seed = 1; !for_some || !for_all; seed++) {
         if (seed > 20)
             fail_msg("late for some ranges: %d; for all: %d", for_some, for_all);
-        const struct world_report report = run_splits(seed, LEVEL_NEWEST);
+        const struct world_report report = run_splits(seed, WORLD_TRUE);
         if (report.failed)
             fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
         for_some |= report.late_pauses > 0 && report.lapses == 0;
@@ -457,8 +447,8 @@ TEST(a_seed_is_reproducible)
 
 TEST(different_seeds_are_different_worlds)
 {
-    uint64_t digests[SEEDS];
-    for (uint64_t seed = 0; seed < SEEDS; seed++) {
+    uint64_t digests[4];
+    for (uint64_t seed = 0; seed < 4; seed++) {
         digests[seed] = run(seed + 1, 1).digest;
         for (uint64_t other = 0; other < seed; other++)
             assert_true(digests[other] != digests[seed]);

@@ -5,8 +5,8 @@
  * crash, restart, join, are partitioned and are paused, messages and replies are lost, and clocks
  * jump. Then the faults stop, and every request must be answered within a bound (liveness). Some
  * worlds then have one lasting outage, and heal again; others have a noisy neighbour. Finally, the
- * checker judges the requests and responses by P1 to P4, and the clients' results, the nodes' state
- * and their logs are compared with the reference model.
+ * checker judges the requests and responses by G3 and G4, and the clients' results, the nodes'
+ * state and their logs are compared with the reference model.
  *
  * A missed bound makes the world slow, and fails it only if the work is stuck (world_overtime.c).
  * Availability probes, graceful stops and the requests of scripted phases fail at their bounds. */
@@ -52,6 +52,9 @@ enum world_mutation {
     WORLD_BACKDATE_PAUSE,    /* a pause holds a hunt that had ended when the range logged it */
     WORLD_IGNORE_PAUSE,      /* such a pause does not hold the hunt even if its end is moved */
     WORLD_BELIEVE_PAUSE,     /* nodes withhold `final` for a pause that no range had in time */
+    WORLD_LOWER_SUPPLIES,    /* the organiser has published lower supplies than the ranges award */
+    WORLD_RAISE_SUPPLIES,    /* or higher ones */
+    WORLD_ADVANCE_CLOSING,   /* or an earlier end than the ranges keep */
     WORLD_STOP_SETTLING,     /* a range stops settling */
     WORLD_DELAY_SNAPSHOTS,   /* each snapshot transfer starts twelve seconds late */
     WORLD_DELAY_ELECTIONS,   /* elections take ten times as long */
@@ -84,16 +87,15 @@ struct world_options {
     bool plain;       /* skip the faults of world_faults.c */
     bool misnumbered; /* some clients use seqs from the top of the range */
     bool high;        /* all clients run their seqs up to the wraparound */
-    bool codes;       /* treasures have codes once the level allows it */
+    bool codes;       /* treasures have codes */
     bool routes;      /* likewise the keys of generate_routes.h */
     bool questions;   /* likewise those of generate_questions.h, and grants; needs `routes` */
     bool files;       /* the organiser uploads and deletes files */
     bool single;      /* hunts keep their first definition */
     bool what_if;     /* also replay the logs with a changed definition */
     bool noisy;       /* a noisy neighbour, which some seeds of OUTAGE_ANY have anyway */
-    bool guarantees;  /* check P1 to P4 at a level that does not keep them */
     bool strict;      /* fail at a missed deadline, without overtime */
-    uint32_t level;   /* highest level that the nodes support; 0: the newest */
+    uint32_t level;   /* at which the cluster stays; 0: the newest, perhaps after an upgrade */
     enum world_outage outage;
     enum world_feature photos, timers, gifts, raise;
     enum world_mutation mutation;
@@ -105,7 +107,6 @@ struct world_report {
     char failure[400]; /* which check failed, and how */
     bool slow;         /* a deadline was missed */
     char delay[280];   /* the last such wait */
-    bool broken[CHECKER_GUARANTEES];
     uint64_t checked[CHECKER_COUNTS];
     uint64_t digest;  /* equal for equal options */
     uint64_t actions; /* sent by players */

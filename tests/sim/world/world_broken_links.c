@@ -1,6 +1,6 @@
 /* Lasting faults of single links: in both directions or in one, silent or with resets, for good or
  * flapping, for all messages or only for large ones. They leave any two nodes a third that reaches
- * both, as P5 requires. Other links have one dead connection, or are only slow, and must never be
+ * both, as G11 requires. Other links have one dead connection, or are only slow, and must never be
  * named. */
 #include "tests/sim/world/world_lasting.h"
 
@@ -123,7 +123,7 @@ static void await_no_detour(struct world *world)
     const uint64_t until_us = world->now_us + regions_extend_us(world, REPORTED_US, REPORTED_TRIPS);
     while (!world->report->failed && has_detour(world)) {
         if (world->now_us > until_us)
-            world_fail(world, "P5: a detour outlasts the faults");
+            world_fail(world, "G11: a detour outlasts the faults");
         world_wait(world, POLL_US);
     }
 }
@@ -147,7 +147,7 @@ static void slow_down(struct world *world, uint32_t from, uint32_t to)
         world_wait(world, POLL_US);
         lanes_trickle(world, lane, bytes);
         if (has_detour(world))
-            world_fail(world, "P5: a slow connection from n%u to n%u causes a detour", from + 1,
+            world_fail(world, "G11: a slow connection from n%u to n%u causes a detour", from + 1,
                        to + 1);
     }
     lane->narrow = false;
@@ -215,9 +215,9 @@ void broken_links_watch(struct world *world, bool noticed)
 {
     for (uint32_t i = 0; i < world->options.nodes && !world->report->failed; i++) {
         if (!reports_faults(world, &world->nodes[i], false))
-            world_fail(world, "P5: n%u names a link that works", i + 1);
+            world_fail(world, "G11: n%u names a link that works", i + 1);
         else if (noticed && !any_flaps(world) && !reports_faults(world, &world->nodes[i], true))
-            world_fail(world, "P5: n%u does not name a broken link after five seconds", i + 1);
+            world_fail(world, "G11: n%u does not name a broken link after five seconds", i + 1);
     }
 }
 
@@ -227,7 +227,7 @@ void broken_links_check(struct world *world)
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         while (!world->report->failed && !reports_faults(world, &world->nodes[i], true)) {
             if (world->now_us > until_us)
-                world_fail(world, "P5: n%u does not report exactly the broken links", i + 1);
+                world_fail(world, "G11: n%u does not report exactly the broken links", i + 1);
             world_wait(world, POLL_US);
         }
     }

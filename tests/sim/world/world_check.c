@@ -224,8 +224,6 @@ static void check_acknowledgement(struct verdict *verdict, const struct acknowle
     const struct occurrence *end = verdict->list + verdict->count;
     for (const struct occurrence *each = first_occurrence(verdict, &wanted);
          each != NULL && each < end && occurrence_compare(each, &wanted) == 0; each++) {
-        if (each->voided)
-            continue;
         if (model_compare_result(&each->expected, &reported->result, why, sizeof why))
             return;
     }

@@ -16,36 +16,14 @@
 #define REQUESTS_MAX     200              /* open at a time */
 #define ADOPT_US         5000             /* how often the players look for new versions */
 
-/* The first hunts are generated before the nodes start. */
-static bool may_have_codes(const struct world *world)
-{
-    return world->options.codes && (!world->levels.upgrades || levels_risen(world));
-}
-
-static bool has_level(const struct world *world, uint32_t level)
-{
-    return (!world->levels.upgrades || levels_risen(world)) &&
-           (world->options.level == 0 || world->options.level >= level);
-}
-
-/* A world with questions has answers before its upgrade too, so that some are in flight then. */
-static bool may_have_routes(const struct world *world)
-{
-    return world->options.routes &&
-           (has_level(world, LEVEL_ROUTES) || (world->options.questions && world->levels.upgrades));
-}
-
 static struct definition *new_version(struct world *world, struct played_hunt *hunt)
 {
     if (hunt->rush)
         return rush_definition(world, hunt->name);
     const struct generate_hunt spec = {
         .name = hunt->name,
-        .features = world->climate.features | (may_have_codes(world) ? GENERATE_CODES : 0) |
-                    (may_have_codes(world) &&
-                             (world->options.level == 0 || world->options.level >= LEVEL_FAIR_PLAY)
-                         ? GENERATE_MISSES
-                         : 0),
+        .features =
+            world->climate.features | (world->options.codes ? GENERATE_CODES | GENERATE_MISSES : 0),
         .treasures = (uint16_t)rng_between(&world->rng, 4, 16),
         .start_ms = (int64_t)(WORLD_START_US / 1000),
         .length_ms = (int64_t)world->options.seconds * 1000,
@@ -56,9 +34,9 @@ static struct definition *new_version(struct world *world, struct played_hunt *h
         hunt->definition != NULL
             ? generate_next(&world->rng, &spec, hunt->definition, &hunt->next_id)
             : generate_definition(&world->rng, &spec);
-    if (may_have_routes(world))
+    if (world->options.routes)
         generate_routes(&world->rng, &spec, hunt->players, definition);
-    if (world->options.questions && has_level(world, LEVEL_QUESTIONS))
+    if (world->options.questions)
         generate_questions(&world->rng, definition);
     photos_choose(world, definition);
     timers_choose(world, hunt->definition, definition);

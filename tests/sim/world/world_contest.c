@@ -1,4 +1,4 @@
-/* A contest, which puts P1 to P4 to the test. Players of all ranges compete for one prize after
+/* A contest, which puts G3 and G4 to the test. Players of all ranges compete for one prize after
  * another, and go on claiming, joining and renaming themselves after the end, as do strangers. The
  * organiser changes supplies and closing times, pauses, voids and bans, passes prizes on or gives
  * them away, accepts wrong answers, and repeats a publication that was not confirmed. Nobody else
@@ -108,10 +108,9 @@ void contest_draw(struct world *world)
     const struct world_options *options = &world->options;
     rng_init(&contest->rng, options->seed * UINT64_C(0x9e3779b97f4a7c15) + 7373);
     contest->next_claim_us = contest->next_move_us = UINT64_MAX;
-    const uint32_t level = world->levels.founding != 0 ? world->levels.founding : LEVEL_NEWEST;
     const bool drawn =
         rng_chance(&contest->rng, 1, options->nodes >= 5 || world->gifts.happen ? 2 : 4);
-    if (level < LEVEL_VERSIONS || options->single || options->what_if || world->noisy.happens)
+    if (options->single || options->what_if || world->noisy.happens)
         return;
     /* Lasting splits have a contest of their own, unless this one has to see the level rise. */
     if (!world->levels.upgrades && (!drawn || world->lasting.kind == OUTAGE_SPLITS))
@@ -250,12 +249,6 @@ static void correct(struct world *world)
         accept_answers(world, contest->players[rng_below(&contest->rng, CONTEST_PLAYERS)]);
 }
 
-static bool keeps_final_despite_pauses(struct world *world)
-{
-    const struct node *leader = world_system_leader(world);
-    return leader != NULL && cluster_level(leader->core) >= LEVEL_LATE_PAUSES;
-}
-
 void contest_move(struct world *world, enum contest_move move)
 {
     struct world_contest *contest = &world->contest;
@@ -280,8 +273,7 @@ void contest_move(struct world *world, enum contest_move move)
         publish(world);
         break;
     case MOVE_PAUSE:
-        if (keeps_final_despite_pauses(world))
-            command(world, HUNT_PAUSE);
+        command(world, HUNT_PAUSE);
         break;
     case MOVE_RESUME:
         command(world, HUNT_RESUME);

@@ -240,8 +240,8 @@ bool follower_caught_up(struct world *world, uint64_t epoch)
 {
     struct world_events *events = &world->events;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
-        if (world->nodes[i].core == NULL || cluster_level(world->nodes[i].core) < LEVEL_EVENTS)
-            return world->nodes[i].core != NULL && world->options.level != 0;
+        if (world->nodes[i].core == NULL)
+            return false;
     }
     if (!events->last) {
         events->epoch = epoch;

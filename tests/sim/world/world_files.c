@@ -83,14 +83,12 @@ void files_wake(struct world *world)
         command(world, leader);
 }
 
-void files_defined(struct world *world, const struct node *node, const struct effect *effect)
+void files_defined(struct world *world, const struct effect *effect)
 {
     for (uint32_t i = 0; world->options.files && i < world->hunt_count * WORLD_FILES; i++) {
         struct played_file *played = &world->files.list[i / WORLD_FILES][i % WORLD_FILES];
         if (played->request_id != effect->defined.request_id || effect->defined.status != STATUS_OK)
             continue;
-        if (cluster_level(node->core) < LEVEL_FILES)
-            world_fail(world, "a file was changed at level %u", cluster_level(node->core));
         played->in_doubt = false;
     }
 }

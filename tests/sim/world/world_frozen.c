@@ -25,8 +25,6 @@
 #define EVERY_US     UINT64_C(40000)
 #define BURSTS_MAX   3
 #define BURST_LENGTH (HUNT_VERSIONS_KEPT + 4)
-/* The most that a scheduled version is ahead of the present. */
-#define SCHEDULED_EPOCHS 2
 
 enum sight_kind { SIGHT_BOARD, SIGHT_PAGE, SIGHT_AWARDS, SIGHT_EVENTS, SIGHT_KINDS };
 
@@ -63,7 +61,7 @@ void frozen_draw(struct world *world)
     /* A burst matters if it fits into one epoch. */
     const bool bursts = rng_chance(&frozen->rng, 1, 2) && world->settings.epoch_ms >= 1000;
     frozen->bursts = bursts ? BURSTS_MAX : 0;
-    frozen->next_us = hunts_are_new(world) ? EVERY_US : UINT64_MAX;
+    frozen->next_us = EVERY_US;
 }
 
 void frozen_end(struct world *world)
@@ -84,7 +82,7 @@ void frozen_choose(struct world *world, struct played_hunt *hunt)
     struct definition *wanted = hunt->wanted;
     const bool keeps =
         hunt->definition != NULL && hunt->definition->has_frozen_at && rng_chance(rng, 2, 3);
-    wanted->has_frozen_at = keeps || (hunts_are_new(world) && rng_chance(rng, 1, 2));
+    wanted->has_frozen_at = keeps || rng_chance(rng, 1, 2);
     wanted->frozen_at_ms = keeps ? hunt->definition->frozen_at_ms : 0;
     if (wanted->has_frozen_at && !keeps)
         wanted->frozen_at_ms = (int64_t)((WORLD_START_US + world->now_us) / 1000) - 3000 +
@@ -328,35 +326,26 @@ bool frozen_answered(struct world *world, const struct effect *effect)
 
 /* --- At the end ------------------------------------------------------------------------------- */
 
-/* Returns true if the summaries have always carried the freezes. */
-static bool is_marked(const struct world *world)
-{
-    return world->levels.founding == 0 || world->levels.founding >= LEVEL_FROZEN_FIXED;
-}
-
 /* A node learns of a freeze with the play that it hides: from a local replica or from the
  * summaries. Other ranges' answers do not show it. A page may have been read before a `late`
  * version arrived. */
-static bool must_know(const struct world *world, const struct sight *sight, uint32_t version,
-                      bool late)
+static bool must_know(const struct sight *sight, uint32_t version, bool late)
 {
     return sight->version >= version || (sight->kind == SIGHT_PAGE && !late) ||
-           (sight->kind == SIGHT_BOARD && is_marked(world));
+           sight->kind == SIGHT_BOARD;
 }
 
 /* A reveal takes effect although ranges are late for it, unless all of them have its withdrawal. */
-static bool is_revealed(const struct world *world, const struct model *model,
-                        const struct sight *sight, uint32_t hiding, int64_t ms)
+static bool is_revealed(const struct model *model, const struct sight *sight, uint32_t hiding,
+                        int64_t ms)
 {
     const struct known_version *known = &sight->in_effect;
     return known->number > hiding && known->frozen_at_ms > ms &&
-           !(is_marked(world) &&
-             model_replaced(model, sight->hunt->number, known->number, known->from));
+           !model_replaced(model, sight->hunt->number, known->number, known->from);
 }
 
 /* Play is hidden by the version under which it happened, or by a later one that the node knows to
- * be in effect, until another allows it. Below LEVEL_FROZEN_FIXED, a burst of versions can make a
- * scheduled reveal early. */
+ * be in effect, until another allows it. */
 static void check_secrecy(struct world *world, const struct model *model, const struct sight *sight,
                           uint32_t range)
 {
@@ -365,12 +354,12 @@ static void check_secrecy(struct world *world, const struct model *model, const 
     const uint64_t played = epoch_of(sight->stamp, world->settings.epoch_ms);
     const bool is_current = sight->version >= model_version_in(model, range, hunt, sight->clock);
     const uint64_t from = is_current ? later(played, sight->clock) : played;
-    const uint64_t through = sight->latest + (is_marked(world) ? 0 : SCHEDULED_EPOCHS);
     const int64_t ms = (int64_t)(hlc_us(sight->stamp) / 1000);
     const uint32_t version = model_version_in(model, range, hunt, from);
-    const struct model_read read = {.from = from, .through = through, .known = sight->version};
-    if (must_know(world, sight, version, model_late_in(model, range, hunt, from)) &&
-        model_hides(model, range, hunt, read, ms) && !is_revealed(world, model, sight, version, ms))
+    const struct model_read read = {
+        .from = from, .through = sight->latest, .known = sight->version};
+    if (must_know(sight, version, model_late_in(model, range, hunt, from)) &&
+        model_hides(model, range, hunt, read, ms) && !is_revealed(model, sight, version, ms))
         world_fail(world,
                    "G13: at %" PRIu64 " ms, the public %s of %s at n%u showed hidden play of "
                    "epoch %" PRIu64,
@@ -383,7 +372,7 @@ static void check_served(struct world *world, const struct model *model, const s
 {
     const uint64_t ranges = model_frozen_ranges(model, sight->hunt->number, sight->live_ranges,
                                                 sight->last, sight->live_epoch);
-    if (!is_marked(world) || ranges == 0)
+    if (ranges == 0)
         return;
     const char *fault = sight->stamp == 0                       ? "was missing"
                         : sight->moderated != sight->live_epoch ? "was outdated"

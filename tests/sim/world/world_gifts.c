@@ -37,9 +37,7 @@ void gifts_draw(struct world *world)
     struct world_options *options = &world->options;
     rng_init(&gifts->rng, options->seed * UINT64_C(0x9e3779b97f4a7c15) + 9797);
     const bool drawn = rng_chance(&gifts->rng, 1, 2) && !world->noisy.happens;
-    gifts->happen =
-        (options->gifts == FEATURE_ALWAYS || (options->gifts == FEATURE_ANY && drawn)) &&
-        (options->level == 0 || options->level >= LEVEL_GIFTS);
+    gifts->happen = options->gifts == FEATURE_ALWAYS || (options->gifts == FEATURE_ANY && drawn);
     gifts->next_us = gifts->happen ? EVERY_US : UINT64_MAX;
     if (gifts->happen)
         world->climate.features |= GENERATE_SUPPLY;

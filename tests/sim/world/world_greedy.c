@@ -124,18 +124,15 @@ void greedy_run(struct noisy *noisy)
                            exhaust_byte_rate,
                            exhaust_corrections_of_one};
     run(noisy, exhaust_players);
-    if (noisy->level >= LEVEL_ATTEMPT_LIMITS)
-        run(noisy, exhaust_attempts);
-    if (noisy->level >= LEVEL_QUESTIONS)
-        run(noisy, exhaust_work);
+    run(noisy, exhaust_attempts);
+    run(noisy, exhaust_work);
     run_shuffled(noisy, first, sizeof first / sizeof first[0]);
     noisy_restart(noisy, 0);
     run_shuffled(noisy, second, sizeof second / sizeof second[0]);
     /* It takes as long as all the others. */
     if (rng_chance(noisy->rng, 1, 4))
         run(noisy, exhaust_pictures_together);
-    if (noisy->level >= LEVEL_RERUN)
-        run(noisy, exhaust_numbers_together);
+    run(noisy, exhaust_numbers_together);
     run(noisy, exhaust_range);
     run(noisy, delete_hunts);
 }

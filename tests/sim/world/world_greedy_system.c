@@ -44,14 +44,11 @@ static uint32_t waiting_versions(const struct noisy *noisy)
     return count;
 }
 
-/* A new version replaces a waiting one, so nothing is refused. Below LEVEL_VERSIONS, it does not.
- */
+/* A new version replaces a waiting one, so nothing is refused. */
 void exhaust_versions(struct noisy *noisy)
 {
     struct world *world = noisy->world;
-    const bool replaces = noisy->level >= LEVEL_VERSIONS;
-    const struct tally *tally =
-        greedy_begin(noisy, "waiting versions", replaces ? NULL : "too many versions");
+    const struct tally *tally = greedy_begin(noisy, "waiting versions", NULL);
     const uint64_t until_epoch = world_epoch(world) + 2;
     uint32_t most = 0;
     while (greedy_gets_more(noisy) && (world_epoch(world) <= until_epoch || tally->accepted < 16)) {
@@ -62,10 +59,7 @@ void exhaust_versions(struct noisy *noisy)
                       noisy_definition(noisy, noisy->greedy->name, noisy->quota, 1));
     }
     honest_round(noisy);
-    if (replaces)
-        greedy_expect(noisy, most, 2, 2);
-    else
-        greedy_expect_refusal(noisy, most, 7, 16); /* a range may close an epoch late */
+    greedy_expect(noisy, most, 2, 2);
     world_await_stable(world);
 }
 
@@ -253,13 +247,7 @@ void exhaust_changes(struct noisy *noisy)
     struct played_hunt **hunt = &noisy->accomplices[FOR_CHANGES];
     const uint64_t since_us = noisy->world->now_us;
     drain_changes(noisy, *hunt, 300, since_us);
-    if (noisy->level >= LEVEL_RERUN) {
-        exhaust_numbers(noisy, hunt);
-    } else {
-        (void)greedy_begin(noisy, "a change after waiting", NULL);
-        send_messages(noisy, *hunt, 1);
-        noisy_await(noisy);
-    }
+    exhaust_numbers(noisy, hunt);
     drain_changes(noisy, *hunt, 0, since_us);
 }
 
@@ -290,7 +278,6 @@ void exhaust_byte_rate(struct noisy *noisy)
                           noisy_new_picture(noisy, hunt, (uint32_t)next));
             continue;
         }
-        /* Below LEVEL_VERSIONS, waiting versions would be the first limit. */
         world_wait(world, UINT64_C(1000) * world->settings.epoch_ms / 3);
         struct definition *definition = large_definition(noisy, hunt);
         next = definition_bytes(definition) * (world->settings.ranges + 1);

@@ -83,7 +83,6 @@ static struct player_id join_greedy(struct noisy *noisy, uint32_t range)
     return player;
 }
 
-/* Below LEVEL_RETURNED_SLOTS, some slots stay with other ranges, so the quota has spare ones. */
 void exhaust_players(struct noisy *noisy)
 {
     const struct played_hunt *hunt = noisy->greedy;
@@ -94,12 +93,10 @@ void exhaust_players(struct noisy *noisy)
         noisy->banned[i] = join_greedy(noisy, noisy->range);
     for (uint32_t i = 0; i < RUSHERS; i++)
         noisy->rushers[i] = join_greedy(noisy, noisy->range);
-    if (noisy->level >= LEVEL_RETURNED_SLOTS) {
-        for (uint32_t i = 0; i < GREEDY_PLAYERS; i++)
-            (void)join(noisy, hunt, noisy->range);
-        honest_round(noisy);
-        greedy_expect_refusal(noisy, tally->accepted, GREEDY_PLAYERS, GREEDY_PLAYERS);
-    }
+    for (uint32_t i = 0; i < GREEDY_PLAYERS; i++)
+        (void)join(noisy, hunt, noisy->range);
+    honest_round(noisy);
+    greedy_expect_refusal(noisy, tally->accepted, GREEDY_PLAYERS, GREEDY_PLAYERS);
 
     tally = greedy_begin(noisy, "a higher quota", "invalid");
     noisy_publish(noisy, GREEDY, BY_ORGANISER,
@@ -285,11 +282,9 @@ void exhaust_range(struct noisy *noisy)
 {
     struct hoard hoard = {0};
     hoard_players(noisy, &hoard);
-    if (noisy->level >= LEVEL_HUNT_SHARES)
-        hoard_emoji(noisy, &hoard);
+    hoard_emoji(noisy, &hoard);
     hoard_finds(noisy, &hoard);
     memory_check(noisy->world);
     hoard_corrections(noisy, &hoard);
-    if (noisy->level >= LEVEL_HUNT_SHARES)
-        fill_corrections(noisy, &hoard);
+    fill_corrections(noisy, &hoard);
 }

@@ -12,17 +12,11 @@
 
 #define EVERY_US UINT64_C(700000)
 
-bool hunts_are_new(const struct world *world)
-{
-    const uint32_t level = world->levels.founding;
-    return level == 0 || level >= 3;
-}
-
 void hunts_draw(struct world *world)
 {
     struct world_hunts *hunts = &world->whole;
     rng_init(&hunts->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 1717);
-    hunts->next_us = hunts_are_new(world) && rng_chance(&hunts->rng, 2, 3) ? EVERY_US : UINT64_MAX;
+    hunts->next_us = rng_chance(&hunts->rng, 2, 3) ? EVERY_US : UINT64_MAX;
     /* A seq near the end of the range is rejected based on the player's record, which deletion
      * removes. */
     hunts->deletes =

@@ -13,7 +13,7 @@
  *   world_splits.c           lasting splits during a contest
  *   world_contest.c          a hunt whose supplies and closing time keep changing
  *   world_final.c            ending hunts, which must become final
- *   world_observer.c         the requests and responses, for the checker of P1 to P4
+ *   world_observer.c         the requests and responses, for the checker of G3 and G4
  *   world_noisy*.c           a greedy hunt beside an honest one
  *   world_greedy*.c          its attacks on what hunts share
  *   world_memory.c           the nodes' memory
@@ -882,7 +882,7 @@ void faults_hold(struct world *world);
 void faults_end(struct world *world);
 /* Returns the offset of the node's clock from true time. */
 int64_t faults_clock_us(const struct world *world, const struct node *node);
-/* Returns the most by which a clock or a stamp can be wrong now, and at least what P1 to P4 allow.
+/* Returns the most by which a clock or a stamp can be wrong now, and at least what G3 and G4 allow.
  */
 uint64_t faults_clock_error_us(const struct world *world);
 bool faults_cut(const struct world *world, uint32_t from, uint32_t to);
@@ -1077,8 +1077,6 @@ void hunts_draw(struct world *world);
 void hunts_wake(struct world *world);
 uint64_t hunts_next_us(const struct world *world);
 void hunts_defined(struct world *world, const struct effect *effect);
-/* Returns true if no node is too old to support these operations, or freezes. */
-bool hunts_are_new(const struct world *world);
 void hunts_check(struct world *world, const struct model *model);
 /* Returns true if the hunt with this number is deleted or being deleted. */
 bool hunts_ending(const struct world *world, uint16_t number);
@@ -1086,7 +1084,7 @@ bool hunts_ending(const struct world *world, uint16_t number);
 /* world_files.c */
 void files_draw(struct world *world);
 void files_wake(struct world *world);
-void files_defined(struct world *world, const struct node *node, const struct effect *effect);
+void files_defined(struct world *world, const struct effect *effect);
 void files_check(struct world *world);
 
 /* world_frozen.c */
@@ -1120,7 +1118,7 @@ void system_reads_defined(struct world *world, const struct node *node,
 uint64_t system_reads_delay_us(const struct world *world, uint32_t from, uint32_t to,
                                const struct message *message);
 /* Call when the cluster has healed. Returns true once a read has been confirmed after the faults
- * and the last delays, or if the level is too low. */
+ * and the last delays. */
 bool system_reads_served(struct world *world);
 
 /* world_check.c */
@@ -1155,6 +1153,9 @@ bool mutation_drops_entry(struct world *world, uint32_t range, uint64_t index);
 void mutation_alter_results(struct world *world);
 /* Mutates what a node has stored of late pauses. Call after each of its steps. */
 void mutation_alter_pauses(struct world *world, const struct node *node);
+/* Mutates a change, with its supplies, on its way to the checker. */
+void mutation_alter_change(const struct world *world, struct checker_change *change,
+                           uint32_t *supplies, uint32_t count);
 /* Call before each step of a node. */
 void mutation_alter_core(struct world *world, struct node *node);
 /* Returns true if the message of an EFFECT_SEND is to be dropped. */

@@ -66,9 +66,8 @@ void lasting_draw(struct world *world)
                     : happens                           ? drawn
                     : splits                            ? OUTAGE_SPLITS
                                                         : OUTAGE_NONE;
-    const bool has_level = world->options.level == 0 || (lasting->kind == OUTAGE_SPLITS &&
-                                                         world->options.level >= LEVEL_VERSIONS);
-    if (world->options.plain || !has_level || world->options.nodes < 3 || world->noisy.happens)
+    const bool allowed = world->options.level == 0 || lasting->kind == OUTAGE_SPLITS;
+    if (world->options.plain || !allowed || world->options.nodes < 3 || world->noisy.happens)
         lasting->kind = OUTAGE_NONE;
     if (lasting->kind == OUTAGE_NONE)
         return;
@@ -273,7 +272,7 @@ static void check_converged(struct outage *outage)
             continue;
         const uint64_t index = cluster_system_index(node->core);
         if (index < outage->system_index)
-            world_fail(world, "P5: n%u has the system state of index %llu, and another had %llu",
+            world_fail(world, "G11: n%u has the system state of index %llu, and another had %llu",
                        node->number + 1, (unsigned long long)index,
                        (unsigned long long)outage->system_index);
         outage->system_index = index;
@@ -300,7 +299,7 @@ static void restart_survivors(struct outage *outage)
         check_converged(outage);
         if (!world->report->failed && kind_of(outage) != OUTAGE_M &&
             probe_claim(outage, node) != SERVICE_WORKS)
-            world_fail(world, "P5: n%u does not take claims after its restart", node->number + 1);
+            world_fail(world, "G11: n%u does not take claims after its restart", node->number + 1);
     }
 }
 

@@ -1,11 +1,8 @@
-/* Rolling upgrades. A cluster is founded at an earlier level, by nodes of the previous release that
- * hold it there. They are upgraded one by one as they crash and restart, and some are downgraded
- * while that is still possible. An upgraded leader raises the level as far as all support it. When
+/* Rolling upgrades. A cluster is founded by nodes of the previous release.
+ * They are upgraded one by one as they crash and restart, and some are downgraded
+ * while that is still possible. An upgraded leader raises the level once all support it. When
  * the faults end, the rest are upgraded and the level must rise to the newest. Replicas move
  * meanwhile, and hunts are published just as it rises.
- *
- * Levels below LEVEL_SERVED_MIN are not drawn. They are frozen, so fixed cases cover them: the seeds
- * with --level, scripted tests and the stored directories.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include "cluster/ranges/range_state.h"
@@ -22,8 +19,7 @@ void levels_draw(struct world *world)
     rng_init(&levels->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 1313);
     levels->upgrades = rng_chance(&levels->rng, 1, 3) && world->options.level == 0;
     levels->wait_ms = (uint32_t)rng_below(&levels->rng, WAIT_MS_MAX);
-    const uint32_t earlier = (uint32_t)rng_between(&levels->rng, LEVEL_SERVED_MIN, PREVIOUS);
-    levels->founding = levels->upgrades ? earlier : world->options.level;
+    levels->founding = levels->upgrades ? PREVIOUS : world->options.level;
     /* A cluster that stays at an earlier level has nodes of both releases. */
     const bool is_old = levels->founding != 0 && levels->founding < LEVEL_NEWEST;
     for (uint32_t i = 0; i < world->options.nodes && is_old; i++)

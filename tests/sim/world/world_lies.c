@@ -181,3 +181,16 @@ bool mutation_drops_message(struct world *world, const struct node *from,
         return delays_election(world, from, &message->group);
     return awaits_the_dead(world);
 }
+
+void mutation_alter_change(const struct world *world, struct checker_change *change,
+                           uint32_t *supplies, uint32_t count)
+{
+    const enum world_mutation mutation = world->options.mutation;
+    for (uint32_t i = 0; i < count; i++) {
+        supplies[i] -= mutation == WORLD_LOWER_SUPPLIES && supplies[i] > 1;
+        supplies[i] += mutation == WORLD_RAISE_SUPPLIES && supplies[i] > 0;
+    }
+    if (mutation == WORLD_ADVANCE_CLOSING && change->kind == CHECKER_PUBLISH &&
+        change->closes_us != CHECKER_NEVER)
+        change->closes_us -= UINT64_C(1000) * world->settings.epoch_ms;
+}

@@ -81,7 +81,7 @@ static void deliver_defined(struct world *world, struct node *node, const struct
 {
     clients_defined(world, effect);
     hunts_defined(world, effect);
-    files_defined(world, node, effect);
+    files_defined(world, effect);
     system_reads_defined(world, node, effect);
     backups_defined(world, effect);
     quotas_defined(world, effect);

@@ -32,9 +32,6 @@ void noisy_draw(struct world *world)
         return;
     /* A flood must fit into one epoch, and a deletion takes dozens of them. */
     world->climate.epoch_ms = (uint32_t)rng_between(&noisy->rng, 500, 1000);
-    /* Many two-phase rollouts must fit too. */
-    if (options->level != 0 && options->level < LEVEL_VERSIONS)
-        world->climate.epoch_ms += 1500;
     world->climate.tail_bytes_max = TAIL_BYTES_MAX;
     if (world->climate.ranges > 4)
         world->climate.ranges = 4;
@@ -362,8 +359,7 @@ void noisy_run(struct world *world)
     if (world->report->failed)
         return;
     world->noisy.phase = &noisy;
-    noisy.level = cluster_level(world->nodes[0].core);
-    noisy.quota = GREEDY_PLAYERS * (noisy.level >= LEVEL_RETURNED_SLOTS ? 1 : 2);
+    noisy.quota = GREEDY_PLAYERS;
     noisy.range = (uint32_t)rng_below(noisy.rng, world->settings.ranges);
     create_hunts(&noisy);
     honest_begin(&noisy);

@@ -54,7 +54,6 @@ struct noisy {
     struct world *world;
     struct rng *rng;
     struct tally tallies[OPERATIONS];
-    uint32_t level;
     /* The present attack is on this range, and through this node. */
     uint32_t range;
     struct node *entry;

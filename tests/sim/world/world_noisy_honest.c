@@ -91,18 +91,6 @@ void honest_remove_players(struct noisy *noisy)
     noisy_await(noisy);
 }
 
-/* Below LEVEL_VERSIONS, quick rounds can use up the organiser's own limit on waiting versions. */
-static bool has_used_own_versions(const struct noisy *noisy)
-{
-    const struct world *world = noisy->world;
-    uint32_t count, waiting = 0;
-    const struct known_hunt_version *versions = versions_list(world, &count);
-    for (uint32_t i = 0; i < count; i++)
-        waiting += versions[i].hunt == noisy->honest->number &&
-                   versions[i].from != RECORD_NO_EPOCH && versions[i].from > world_epoch(world);
-    return noisy->level < LEVEL_VERSIONS && waiting >= ORGANISER_VERSIONS_MAX;
-}
-
 void honest_round_by(struct noisy *noisy, enum sender sender)
 {
     const struct played_hunt *hunt = noisy->honest;
@@ -110,8 +98,7 @@ void honest_round_by(struct noisy *noisy, enum sender sender)
     play(noisy, noisy->entry, players);
     adjust(noisy, &players->active);
     noisy_list_players(noisy, HONEST_QUERY, noisy->entry, hunt);
-    if (sender == BY_ADMIN || !has_used_own_versions(noisy))
-        noisy_publish(noisy, HONEST_PUBLISH, sender, honest_definition(noisy));
+    noisy_publish(noisy, HONEST_PUBLISH, sender, honest_definition(noisy));
     noisy_command(noisy, HONEST_MESSAGE, sender, noisy_new_message(noisy, hunt));
     noisy_command(noisy, HONEST_PICTURE, sender, noisy_new_picture(noisy, hunt, PICTURE_BYTES));
     honest_remove_players(noisy);

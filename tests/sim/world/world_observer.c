@@ -40,11 +40,10 @@ struct observed_hunt {
     LIST(struct checker_board) boards;
     LIST(struct hunt_event) undecided; /* `pending` events */
     uint64_t shown[WORLD_NODES_MAX];   /* the last board that was recorded, as a digest */
-    bool old_pause; /* it was paused below LEVEL_LATE_PAUSES, where P3 does not hold for it */
 };
 
 struct world_observer {
-    uint64_t from_us, next_us;
+    uint64_t next_us;
     LIST(struct observed_write) writes;
     LIST(uint32_t) open; /* positions of the unanswered ones */
     struct observed_claims {
@@ -71,7 +70,6 @@ struct world_observer *observer_new(void)
 {
     struct world_observer *observer = calloc(1, sizeof *observer);
     CHECK(observer != NULL);
-    observer->from_us = CHECKER_NEVER;
     return observer;
 }
 
@@ -140,8 +138,6 @@ static void observe_command(struct world *world, const struct node *node,
     const struct hunt *hunt = system_state_hunt(cluster_system(node->core), command->hunt);
     if (hunt == NULL)
         return;
-    if (command->kind == HUNT_PAUSE && cluster_level(node->core) < LEVEL_LATE_PAUSES)
-        world->observer->hunts[hunt->number].old_pause = true;
     if (command->kind == HUNT_AWAIT_RANGES)
         add_publication(world, node, command->request_id, world->contest.published);
     else if (command->kind == HUNT_PAUSE)
@@ -340,7 +336,7 @@ void observer_event(struct world *world, uint16_t number, const struct hunt_even
         receipt.hlc = decide(hunt, event);
     }
     if (receipt.hlc == 0)
-        world_fail(world, "P2: range %u decided a claim that was not pending", event->range);
+        world_fail(world, "G3: range %u decided a claim that was not pending", event->range);
     *APPEND(hunt->receipts) = receipt;
 }
 
@@ -375,25 +371,13 @@ static void read_board(struct world *world, const struct node *node, struct glob
     global_board_release(board);
 }
 
-/* An operator sees each node's level. Whoever closes a later epoch does so at that level. */
-static bool guarantees_begin(const struct world *world)
-{
-    if (world->levels.upgrades)
-        return levels_risen(world);
-    return world->options.guarantees || world->options.level == 0 ||
-           world->options.level >= LEVEL_SUPPLY_TABLES;
-}
-
 void observer_wake(struct world *world)
 {
     struct world_observer *observer = world->observer;
     if (world->now_us < observer->next_us)
         return;
     observer->next_us = world->now_us + UINT64_C(1000) * world->settings.epoch_ms / 3;
-    if (observer->from_us == CHECKER_NEVER && guarantees_begin(world))
-        observer->from_us =
-            world->levels.upgrades ? now_us(world) + faults_clock_error_us(world) : 0;
-    for (uint32_t i = 0; i < world->options.nodes && observer->from_us != CHECKER_NEVER; i++) {
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
         const struct node *node = &world->nodes[i];
         if (!node_responds(world, node) || cluster_merge(node->core) == NULL)
             continue;
@@ -439,10 +423,8 @@ static void report(struct world *world, const struct hunt *hunt,
     for (int i = 0; i < CHECKER_COUNTS; i++)
         world->report->checked[i] += verdict.counts[i];
     for (int i = 0; i < CHECKER_GUARANTEES; i++) {
-        if (verdict.violations[i][0] == '\0' ||
-            (i == CHECKER_P3 && world->observer->hunts[hunt->number].old_pause))
+        if (verdict.violations[i][0] == '\0')
             continue;
-        world->report->broken[i] = true;
         world_trace(world, "%s: %s", hunt->name.text, verdict.violations[i]);
         world_fail(world, "%s: %s", hunt->name.text, verdict.violations[i]);
     }
@@ -464,7 +446,9 @@ static void check_hunt(struct world *world, const struct hunt *hunt, struct chec
         if (write->refused || !write->is_change || !name_equal(&write->name, &hunt->name))
             continue;
         changes[history.change_count] = change_for(write, hunt);
-        changes[history.change_count++].supplies = number_supplies(write, ids, hunt->names.count);
+        uint32_t *supplies = number_supplies(write, ids, hunt->names.count);
+        mutation_alter_change(world, &changes[history.change_count], supplies, hunt->names.count);
+        changes[history.change_count++].supplies = supplies;
     }
     history.changes = changes;
     history.writes = writes;
@@ -491,7 +475,6 @@ void observer_check(struct world *world, uint64_t epoch)
                    (struct checker_history){
                        .epoch_us = UINT64_C(1000) * world->settings.epoch_ms,
                        .treasures = hunt->names.count,
-                       .from_us = world->observer->from_us,
                        .last_epoch = epoch,
                        .receipts = observed->receipts.items,
                        .receipt_count = observed->receipts.count,

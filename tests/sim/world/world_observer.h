@@ -1,6 +1,6 @@
-/* tests/sim/world/world_observer.h -- The record of requests and responses for the checker of P1 to
- * P4 (checker/checker.h). It sees what enters and leaves each core, whichever part of the world has
- * sent it, and keeps what the routes would show. It also polls every node's boards. */
+/* tests/sim/world/world_observer.h -- The record of requests and responses for the checker of G3
+ * and G4 (checker/checker.h). It sees what enters and leaves each core, whichever part of the world
+ * has sent it, and keeps what the routes would show. It also polls every node's boards. */
 #ifndef CAIRN_TESTS_SIM_WORLD_WORLD_OBSERVER_H
 #define CAIRN_TESTS_SIM_WORLD_WORLD_OBSERVER_H
 

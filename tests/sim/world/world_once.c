@@ -233,8 +233,8 @@ static void count_judgements(struct world *world, const struct play *play)
     size_t count;
     const struct occurrence *list = play_occurrences(play, &count);
     for (const struct occurrence *each = list; each < list + count; each++) {
-        if (!player_id_equal(&each->player, &once->player) || each->voided ||
-            each->expected.replayed || leaves_seq_unused(&each->expected))
+        if (!player_id_equal(&each->player, &once->player) || each->expected.replayed ||
+            leaves_seq_unused(&each->expected))
             continue;
         struct once_request *claim = request_at(once, each->seq);
         claim->effects++;

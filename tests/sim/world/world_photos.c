@@ -49,9 +49,7 @@ void photos_draw(struct world *world)
     const struct world_options *options = &world->options;
     rng_init(&photos->rng, options->seed * UINT64_C(0x9e3779b97f4a7c15) + 7878);
     const bool drawn = rng_chance(&photos->rng, 1, 4) && !world->noisy.happens;
-    photos->happen =
-        (options->photos == FEATURE_ALWAYS || (options->photos == FEATURE_ANY && drawn)) &&
-        (options->level == 0 || options->level >= LEVEL_PHOTOS);
+    photos->happen = options->photos == FEATURE_ALWAYS || (options->photos == FEATURE_ANY && drawn);
     photos->next_us = photos->happen ? EVERY_US : UINT64_MAX;
 }
 

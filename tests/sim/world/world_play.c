@@ -38,12 +38,6 @@ struct returned_unit {
     uint64_t epoch;
 };
 
-struct learned_version {
-    uint16_t hunt;
-    uint32_t version;
-    uint64_t promise;
-};
-
 /* An entry that settled epochs, erased a player, voided a claim or granted a find, or a repair
  * that was not refused. */
 struct effective {
@@ -73,9 +67,7 @@ struct reading {
     const struct disk_group *log;
     uint64_t applied, index; /* `index` is the next to replay */
     uint64_t open_epoch, settle_next;
-    uint32_t level;
-    struct learned_version learned[2 * WORLD_HUNTS_MAX];
-    uint32_t learned_count;
+    bool began;
     uint32_t newest_learned[HUNTS_MAX];
     uint32_t awarded[WORLD_HUNTS_MAX][TREASURE_NUMBERS_MAX]; /* as settled here */
     uint32_t parts;                                          /* of an unfinished settlement */
@@ -157,28 +149,6 @@ static void postpone(struct play *play, const struct reading *reading, const str
 
 /* ---- Versions. */
 
-static uint64_t lowest_promise(const struct reading *reading)
-{
-    uint64_t promise = UINT64_MAX;
-    for (uint32_t i = 0; i < reading->learned_count; i++) {
-        if (reading->learned[i].promise < promise)
-            promise = reading->learned[i].promise;
-    }
-    return promise;
-}
-
-/* Returns the promised epoch: the open one, or the next if less than a quarter of it remains. */
-static uint64_t promise_of(const struct play *play, uint32_t range, uint64_t stamp)
-{
-    const uint64_t length_us = UINT64_C(1000) * play->world->settings.epoch_ms;
-    const uint64_t last = model_last_hlc(play->model, range);
-    const uint64_t latest = stamp > last ? stamp : last;
-    const uint64_t epoch = (latest >> 12) / length_us;
-    /* Compare stamps, not microseconds, because the counter matters. */
-    const uint64_t left = ((epoch + 1) * length_us << 12) - latest;
-    return epoch + (left < length_us / 4 << 12 ? 1 : 0);
-}
-
 /* Returns the definition that a version stands for: its own or the changed one, with its times
  * shifted by a pause, and ending and remembering every pause that an earlier version has ended. */
 static struct definition *definition_for(const struct play *play,
@@ -258,43 +228,9 @@ static void schedule(struct play *play, const struct reading *reading, const str
         model_activation(play->model, &version, definition, reading->open_epoch);
     version.late = version.active_from_epoch <= reading->open_epoch;
     play->world->report->late_versions += record->epoch <= reading->open_epoch;
-    if (record->kind == RECORD_VERSION)
-        model_replace_waiting(play->model, &version);
+    model_replace_waiting(play->model, &version);
     model_version(play->model, &version, definition);
-    if (reading->level >= LEVEL_VERSIONS)
-        model_await_drop(play->model, reading->range, reading->open_epoch + 1);
-}
-
-static void play_learn(struct play *play, struct reading *reading, const struct record *record)
-{
-    if (reading->newest_learned[record->hunt] >= record->version)
-        return;
-    reading->newest_learned[record->hunt] = record->version;
-    CHECK(reading->learned_count < sizeof reading->learned / sizeof reading->learned[0]);
-    reading->learned[reading->learned_count++] = (struct learned_version){
-        .hunt = record->hunt,
-        .version = record->version,
-        .promise = promise_of(play, reading->range, record->stamp),
-    };
-    (void)model_entry(play->model, reading->range, record->stamp, 0);
-}
-
-static void play_resolve(struct play *play, struct reading *reading, const struct record *record)
-{
-    for (uint32_t i = 0; i < reading->learned_count; i++) {
-        const struct learned_version *learned = &reading->learned[i];
-        if (learned->hunt != record->hunt || learned->version != record->version)
-            continue;
-        if (record->epoch <= learned->promise)
-            world_fail(play->world,
-                       "range %u: version %u is activated earlier than the range's promise allows",
-                       reading->range, record->version);
-        if (record->epoch != RECORD_NO_EPOCH)
-            schedule(play, reading, record);
-        reading->learned[i] = reading->learned[--reading->learned_count];
-        (void)model_entry(play->model, reading->range, record->stamp, 0);
-        return;
-    }
+    model_await_drop(play->model, reading->range, reading->open_epoch + 1);
 }
 
 static void play_version(struct play *play, struct reading *reading, const struct record *record)
@@ -388,7 +324,7 @@ static void play_pause(struct play *play, const struct reading *reading,
 /* ---- Actions. */
 
 static void add_occurrence(struct play *play, const struct action *action,
-                           const struct result *expected, bool voided)
+                           const struct result *expected)
 {
     play->list = grow(play->list, play->count, &play->capacity, sizeof *play->list);
     struct occurrence *occurrence = &play->list[play->count++];
@@ -397,12 +333,9 @@ static void add_occurrence(struct play *play, const struct action *action,
         .hunt = action->hunt,
         .seq = action->seq,
         .content = action_content(action),
-        .voided = voided,
     };
-    if (!voided) {
-        occurrence->expected = *expected;
-        occurrence->expected.treasure_id = NULL;
-    }
+    occurrence->expected = *expected;
+    occurrence->expected.treasure_id = NULL;
 }
 
 /* Records the part of a newly judged action that awaits settlement. */
@@ -439,9 +372,7 @@ static void play_actions(struct play *play, struct reading *reading, uint64_t te
     const uint32_t epoch_ms = play->world->settings.epoch_ms;
     const uint64_t last = model_last_hlc(play->model, reading->range);
     const uint64_t base = model_base(record->stamp, last, record->count, epoch_ms);
-    const bool voided = model_epoch_of(base, epoch_ms) > lowest_promise(reading);
-    if (!voided)
-        (void)model_entry(play->model, reading->range, record->stamp, record->count);
+    (void)model_entry(play->model, reading->range, record->stamp, record->count);
 
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
@@ -449,17 +380,15 @@ static void play_actions(struct play *play, struct reading *reading, uint64_t te
         struct action action;
         CHECK(action_decode(&action, &reader));
         struct result expected;
-        if (!voided) {
-            const struct model_position position = {.range = reading->range,
-                                                    .log_index = reading->index,
-                                                    .at = i,
-                                                    .hlc = base + i,
-                                                    .uncertainty_us = record->uncertainty_us};
-            (void)model_judge(play->model, &position, &action, NULL, &expected);
-            check_version(play, reading, term, &action, &expected);
-            add_unsettled(play, &action, &expected);
-        }
-        add_occurrence(play, &action, &expected, voided);
+        const struct model_position position = {.range = reading->range,
+                                                .log_index = reading->index,
+                                                .at = i,
+                                                .hlc = base + i,
+                                                .uncertainty_us = record->uncertainty_us};
+        (void)model_judge(play->model, &position, &action, NULL, &expected);
+        check_version(play, reading, term, &action, &expected);
+        add_unsettled(play, &action, &expected);
+        add_occurrence(play, &action, &expected);
     }
 }
 
@@ -542,8 +471,6 @@ static void play_correction(struct play *play, struct reading *reading, const st
                             : played.correction.as_of != 0            ? 2
                                                                       : 1;
     const uint64_t hlc = model_base(record->stamp, last, stamps, epoch_ms);
-    if (model_epoch_of(hlc, epoch_ms) > lowest_promise(reading))
-        return;
     (void)model_entry(play->model, reading->range, record->stamp, stamps);
     const struct model_corrected corrected = correct(play, reading, &played.correction, hlc);
     const uint16_t returned = corrected.returned;
@@ -638,8 +565,6 @@ static void play_player_command(struct play *play, const struct reading *reading
                                                  .player = record->player,
                                                  .epoch = model_epoch_of(hlc, epoch_ms),
                                                  .hlc = hlc};
-    if (command.epoch > lowest_promise(reading))
-        return;
     if (bans) {
         play_ban_joined(play, reading, record, &command);
         return;
@@ -787,8 +712,7 @@ static void settle(struct play *play, struct reading *reading, uint64_t through)
 static bool part_counts(const struct reading *reading, const struct settle_part *part,
                         uint64_t term)
 {
-    if (part->through >= reading->open_epoch ||
-        (part->returns && reading->level < LEVEL_CORRECTIONS))
+    if (part->through >= reading->open_epoch)
         return false;
     if (part->part == 1)
         return part->from == reading->settle_next;
@@ -809,24 +733,14 @@ static uint32_t count_undecided(const struct play *play, const struct reading *r
     return count;
 }
 
-/* From level 3 on, a settlement takes one stamp for each claim that it decides. Returns false if
- * they fall in an epoch that may not open yet, which voids the settlement. */
-static bool stamp_settlement(struct play *play, struct reading *reading,
+/* A settlement takes one stamp for each claim that it decides. */
+static void stamp_settlement(struct play *play, struct reading *reading,
                              const struct record *record, uint64_t through)
 {
-    const uint32_t epoch_ms = play->world->settings.epoch_ms;
     const uint32_t decided = count_undecided(play, reading, through);
-    if (reading->level < 3 || decided == 0) {
-        (void)model_entry(play->model, reading->range, record->stamp, 0);
-        return true;
-    }
-    const uint64_t last = model_last_hlc(play->model, reading->range);
-    const uint64_t base = model_base(record->stamp, last, decided, epoch_ms);
-    if (model_epoch_of(base, epoch_ms) > lowest_promise(reading))
-        return false;
     (void)model_entry(play->model, reading->range, record->stamp, decided);
-    raise_open_epoch(play, reading);
-    return true;
+    if (decided > 0)
+        raise_open_epoch(play, reading);
 }
 
 static void do_postponed(struct play *play, struct reading *reading)
@@ -847,9 +761,7 @@ static void do_postponed(struct play *play, struct reading *reading)
     free(list);
 }
 
-/* Settles the same epochs at the same entry as the original run. If more claims are decided and
- * their stamps would fall in an epoch that may not open yet, they follow the last stamp instead. If
- * that is in such an epoch too, the next settlement decides them. */
+/* Settles the same epochs at the same entry as the original run. */
 static bool play_settle_again(struct play *play, struct reading *reading,
                               const struct record *record)
 {
@@ -865,15 +777,8 @@ static bool play_settle_again(struct play *play, struct reading *reading,
         if (play->readings[i].open_epoch <= through)
             return false;
     }
-    bool stamped = stamp_settlement(play, reading, record, through);
-    if (!stamped) {
-        struct record late = *record;
-        late.stamp = 0;
-        stamped = stamp_settlement(play, reading, &late, through);
-        (void)model_entry(play->model, reading->range, record->stamp, 0);
-    }
-    if (stamped)
-        settle(play, reading, through);
+    stamp_settlement(play, reading, record, through);
+    settle(play, reading, through);
     do_postponed(play, reading);
     return true;
 }
@@ -894,7 +799,9 @@ static bool play_settle(struct play *play, struct reading *reading, uint64_t ter
         ready = ready && play->readings[i].open_epoch > through;
     if (ready && counts && !whole)
         (void)model_entry(play->model, reading->range, record->stamp, 0);
-    if (ready && counts && (!whole || stamp_settlement(play, reading, record, through))) {
+    if (ready && counts) {
+        if (whole)
+            stamp_settlement(play, reading, record, through);
         reading->parts = part->part;
         reading->parts_term = term;
         reading->parts_through = through;
@@ -920,16 +827,10 @@ static bool play_record(struct play *play, struct reading *reading, uint64_t ter
         raise_open_epoch(play, reading);
         return true;
     case RECORD_CLOSE:
-        if (record->epoch >= lowest_promise(reading) || record->epoch < reading->open_epoch)
+        if (record->epoch < reading->open_epoch)
             return true;
         model_close(play->model, reading->range, record->stamp, record->epoch);
         reading->open_epoch = record->epoch + 1;
-        return true;
-    case RECORD_LEARN:
-        play_learn(play, reading, record);
-        return true;
-    case RECORD_RESOLVE:
-        play_resolve(play, reading, record);
         return true;
     case RECORD_VERSION:
         play_version(play, reading, record);
@@ -999,11 +900,11 @@ static bool play_on(struct play *play, struct reading *reading)
             !mutation_drops_entry(play->world, reading->range, reading->index)) {
             CHECK(record_decode(&record, entry->data, entry->bytes) == STATUS_OK);
             model_level(play->model, reading->range, record.level);
-            if (reading->level < LEVEL_VERSIONS && record.level >= LEVEL_VERSIONS)
+            if (!reading->began) {
                 model_await_drop(play->model, reading->range, reading->open_epoch + 1);
-            if (reading->level < LEVEL_SUPPLY_TABLES && record.level >= LEVEL_SUPPLY_TABLES)
                 model_announce_from(play->model, reading->range, reading->open_epoch);
-            reading->level = record.level > reading->level ? record.level : reading->level;
+            }
+            reading->began = true;
             if (!play_record(play, reading, entry->term, &record))
                 return any;
             play->world->report->entries++;

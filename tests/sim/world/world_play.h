@@ -21,7 +21,6 @@ struct occurrence {
     uint16_t hunt;
     uint32_t seq;
     uint64_t content;
-    bool voided; /* stamped past a promised epoch, so never judged */
     struct result expected;
 };
 

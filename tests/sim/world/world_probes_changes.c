@@ -198,7 +198,7 @@ static void check_final(struct world *world, const struct played_hunt *hunt)
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         struct global_board *board = final_complete_board(world->nodes[i].core);
         if (board == NULL || !cluster_board_final(world->nodes[i].core, board, hunt->number))
-            world_fail(world, "P5: %s has ended, but its board is not final on n%u", hunt->name,
+            world_fail(world, "G11: %s has ended, but its board is not final on n%u", hunt->name,
                        i + 1);
         global_board_release(board);
     }

@@ -31,9 +31,8 @@ void quotas_draw(struct world *world)
 {
     struct world_quotas *quotas = &world->quotas;
     rng_init(&quotas->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 4141);
-    const bool supported = world->levels.founding == 0 || world->levels.founding >= LEVEL_TOKENS;
     quotas->next_us = UINT64_MAX;
-    if (rng_chance(&quotas->rng, 1, 3) && supported && !world->options.single)
+    if (rng_chance(&quotas->rng, 1, 3) && !world->options.single)
         quotas_begin(world);
 }
 
@@ -234,18 +233,16 @@ void quotas_fill(struct world *world)
         return;
     const struct node *leader = world_system_leader(world);
     const uint32_t max = hunt_join_settings(hunt_at(world, leader))->max;
-    const bool returns = cluster_level(leader->core) >= LEVEL_RETURNED_SLOTS;
     const uint32_t before = count_entered(world);
     if (max > before + FILL_PLAYERS_MAX)
         return;
-    /* Any one range must get all slots. Without returns, they stay spread over the ranges. */
-    if (returns)
-        fill_range(world, (uint32_t)rng_below(&quotas->rng, world->settings.ranges));
-    const uint32_t least = returns ? count_entered(world) : UINT32_MAX;
+    /* Any one range must get all slots. */
+    fill_range(world, (uint32_t)rng_below(&quotas->rng, world->settings.ranges));
+    const uint32_t least = count_entered(world);
     for (uint32_t range = 0; range < world->settings.ranges; range++)
         fill_range(world, range);
     const uint32_t entered = count_entered(world);
-    const uint32_t most = !returns ? quotas->ceiling : max > before ? max : before;
+    const uint32_t most = max > before ? max : before;
     if (least < max || entered < max || entered > most)
         world_fail(world, "%u players could join a hunt with a `join.max` of %u",
                    least < max ? least : entered, max);

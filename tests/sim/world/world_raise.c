@@ -236,10 +236,10 @@ static const char *why_stalled(struct world *world)
         uint64_t complete;
         if (!stays_down(node) && (merge == NULL || !merge_complete(merge, &complete) ||
                                   complete <= world->raise.struck_epoch))
-            return "P5: after two failures, an epoch does not complete";
+            return "G11: after two failures, an epoch does not complete";
     }
     return system_reads_served(world) ? NULL
-                                      : "P5: after two failures, the system group has no quorum";
+                                      : "G11: after two failures, the system group has no quorum";
 }
 
 static void check_agreement(struct world *world)

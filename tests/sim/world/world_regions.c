@@ -30,7 +30,7 @@ void regions_draw(struct world *world)
     for (uint32_t i = 0; i < WORLD_REGIONS; i++)
         regions->trips_ms[i] = (uint32_t)rng_between(&regions->rng, 10, regions->longest_ms);
     regions->trips_ms[rng_below(&regions->rng, WORLD_REGIONS)] = regions->longest_ms;
-    /* P5 holds if the setting allows for the detours. */
+    /* G11 holds if the setting allows for the detours. */
     for (uint32_t i = 0; i < WORLD_REGIONS && world->lasting.kind == OUTAGE_L; i++)
         regions->trips_ms[i] /= 2;
     world_trace(world, "regions: round trips of %u, %u and %u ms", regions->trips_ms[0],

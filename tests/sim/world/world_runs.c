@@ -38,8 +38,7 @@ void runs_draw(struct world *world)
     runs->next_us = UINT64_MAX;
     /* A seq near the end of the range is rejected based on the player's record, which deletion
      * removes. */
-    if (!rng_chance(&runs->rng, 1, 4) || options->single || options->high || options->misnumbered ||
-        (world->levels.founding != 0 && world->levels.founding < LEVEL_ORGANISERS))
+    if (!rng_chance(&runs->rng, 1, 4) || options->single || options->high || options->misnumbered)
         return;
     runs->next_us = EVERY_US;
     runs->hunt = &world->hunts[world->hunt_count];
@@ -107,7 +106,7 @@ static void change_organiser(struct world *world, struct node *leader)
     if (!revokes) {
         runs->organiser.players_max = SLOTS_MOST + 20 - (uint32_t)rng_below(&runs->rng, 30);
         memcpy(runs->organiser.token_hash, &world->next_request_id, sizeof world->next_request_id);
-        if (world->photos.happen && cluster_level(leader->core) >= LEVEL_PHOTOS)
+        if (world->photos.happen)
             runs->organiser.photos_mib = (uint32_t)rng_below(&world->photos.rng, 8);
     }
     send(world, leader,
@@ -248,13 +247,10 @@ static uint8_t *encode_inherited(const struct definition *definition, bool reset
     return bytes;
 }
 
-/* What was added below LEVEL_RERUN_DELAYS stays. */
-static bool inherits(const struct world *world, const struct definition *next,
-                     const struct definition *previous)
+static bool inherits(const struct definition *next, const struct definition *previous)
 {
-    const bool keeps = world->levels.founding != 0 && world->levels.founding < LEVEL_RERUN_DELAYS;
     size_t next_bytes, previous_bytes;
-    uint8_t *a = encode_inherited(next, keeps, &next_bytes);
+    uint8_t *a = encode_inherited(next, false, &next_bytes);
     uint8_t *b = encode_inherited(previous, true, &previous_bytes);
     const bool same = next_bytes == previous_bytes && memcmp(a, b, next_bytes) == 0;
     free(a);
@@ -280,7 +276,7 @@ static const char *fault_of(const struct world *world, const struct node *node,
     if (next == NULL || hunt_newest_active(next) == NULL || base == NULL)
         return "is missing, although the previous one has ended";
     const struct definition *definition = hunt_newest_active(next)->definition;
-    if (!inherits(world, definition, base) || definition->pauses.count > 0)
+    if (!inherits(definition, base) || definition->pauses.count > 0)
         return "has another definition, or the delays of a pause";
     if (definition->instance == base->instance || !definition->binds_tokens ||
         definition->route.start_count > 0)

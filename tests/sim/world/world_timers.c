@@ -18,9 +18,7 @@ void timers_draw(struct world *world)
     struct world_options *options = &world->options;
     rng_init(&timers->rng, options->seed * UINT64_C(0x9e3779b97f4a7c15) + 9696);
     const bool drawn = rng_chance(&timers->rng, 2, 5) && !world->noisy.happens;
-    timers->happen =
-        (options->timers == FEATURE_ALWAYS || (options->timers == FEATURE_ANY && drawn)) &&
-        (options->level == 0 || options->level >= LEVEL_TIMERS);
+    timers->happen = options->timers == FEATURE_ALWAYS || (options->timers == FEATURE_ANY && drawn);
     timers->next_us = timers->happen ? EVERY_US : UINT64_MAX;
     /* A finish can be a question, and tips and skips matter to a timer. */
     if (timers->happen && rng_chance(&timers->rng, 1, 2))

@@ -116,7 +116,7 @@ static void check_extended(struct world *world, const struct known_hunt_version 
     definition_free(expected);
 }
 
-static void note_version(struct world *world, uint32_t level, const struct hunt *hunt,
+static void note_version(struct world *world, const struct hunt *hunt,
                          const struct hunt_version *version)
 {
     struct known_hunt_version *known = find(world->versions, hunt->number, version->version);
@@ -140,7 +140,7 @@ static void note_version(struct world *world, uint32_t level, const struct hunt 
     if (known->from == RECORD_NO_EPOCH && version->definition != NULL)
         known->pauses = version->definition->pauses;
     known->from = version->active_from_epoch;
-    known->dates_treasures |= level >= LEVEL_VERSIONS && version->definition != NULL;
+    known->dates_treasures |= version->definition != NULL;
     if (hunt_version_confirmed(version))
         known->takeover = hunt_version_takeover(version);
 }
@@ -154,10 +154,10 @@ static void note_freed(struct world *world, const struct hunt *hunt)
     memcpy(tombstone->freed_at, world->archive_count, sizeof tombstone->freed_at);
 }
 
-static void note_hunt(struct world *world, uint32_t level, const struct hunt *hunt)
+static void note_hunt(struct world *world, const struct hunt *hunt)
 {
     for (uint32_t i = 0; i < hunt->version_count; i++)
-        note_version(world, level, hunt, &hunt->versions[i]);
+        note_version(world, hunt, &hunt->versions[i]);
     if (hunt->freed)
         note_freed(world, hunt);
 }
@@ -197,7 +197,7 @@ static void refresh(struct world *world, const struct node *node)
         const struct hunt_version *active = hunt_active_in(hunt, epoch);
         knowledge->now.versions[i] = active != NULL ? active->version : 0;
         if (digest != knowledge->digest)
-            note_hunt(world, system_state_level(system), hunt);
+            note_hunt(world, hunt);
     }
     knowledge->digest = digest;
     knowledge->epoch = epoch;

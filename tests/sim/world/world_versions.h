@@ -17,8 +17,8 @@ struct known_hunt_version {
     struct past_pauses pauses; /* those that it remembers once it is decided */
     uint32_t
         lapsed; /* a pause that had lapsed before it, and that it ends in the ranges; 0: none */
-    /* The system group still had it at LEVEL_VERSIONS, so its treasures count as active from `from`
-     * even in a range that skips it. */
+    /* The system group still had its definition, so its treasures count as active from `from` even
+     * in a range that skips it. */
     bool dates_treasures;
     uint64_t from;     /* its first epoch; RECORD_NO_EPOCH: it is undecided or cancelled */
     uint64_t takeover; /* no older version judges from here on; RECORD_NO_EPOCH: unconfirmed */

@@ -109,9 +109,8 @@ static void check_answer(void *context, const struct what_if_answer *answer)
         if (replay->ends && expected->outcome == OUTCOME_NOT_OPEN &&
             expected->definition_version == 0)
             return; /* it was deleted by then */
-        if (replay->list[low].voided ? answer->changed->outcome == OUTCOME_UNAVAILABLE
-                                     : same_result(replay, wanted.hunt, &replay->list[low].expected,
-                                                   answer->changed, why, sizeof why))
+        if (same_result(replay, wanted.hunt, &replay->list[low].expected, answer->changed, why,
+                        sizeof why))
             return;
     }
     world_fail(replay->world, "what if: range %u, entry %" PRIu64 ": %s", answer->range,
@@ -422,26 +421,6 @@ static void check_changed(struct world *world, const struct play *played, uint16
 
 /* --- Choosing the definition ------------------------------------------------------------------ */
 
-/* Returns the lowest level at which a range has logged a version of the hunt. */
-static uint32_t first_level(const struct world *world, const struct play *played, uint16_t hunt)
-{
-    uint32_t level = LEVEL_NEWEST;
-    for (uint32_t range = 0; range < world->settings.ranges; range++) {
-        struct log_of log = {.play = played, .range = range};
-        struct log_entry entry;
-        struct record record;
-        uint64_t index;
-        while (next_entry(&log, &index, &entry) == STATUS_OK) {
-            if (entry.type == ENTRY_COMMAND &&
-                record_decode(&record, entry.data, entry.bytes) == STATUS_OK &&
-                (record.kind == RECORD_LEARN || record.kind == RECORD_VERSION) &&
-                record.hunt == hunt && record.level < level)
-                level = record.level;
-        }
-    }
-    return level;
-}
-
 /* Returns the hunt's first version, or NULL. *ret_single is true if all later versions only resume
  * it. */
 static const struct definition *first_version(const struct world *world, uint16_t hunt,
@@ -479,13 +458,11 @@ static void keep_places(struct definition *text, const struct definition *first)
 
 /* Redraws every setting of the hunt, and keeps most of its treasures. */
 static struct definition *draw_text(const struct world *world, struct rng *rng,
-                                    const struct played_hunt *hunt, const struct definition *first,
-                                    uint32_t level)
+                                    const struct played_hunt *hunt, const struct definition *first)
 {
     const struct generate_hunt spec = {
         .name = first->hunt.text,
-        .features = ((uint32_t)rng_next(rng) & GENERATE_ALL & ~GENERATE_GEO) |
-                    (level >= 4 ? GENERATE_CODES : 0),
+        .features = ((uint32_t)rng_next(rng) & GENERATE_ALL & ~GENERATE_GEO) | GENERATE_CODES,
         .treasures = first->treasure_count,
         .start_ms = (int64_t)(WORLD_START_US / 1000),
         .length_ms = INT64_C(1000) * world->options.seconds,
@@ -505,15 +482,15 @@ static struct definition *draw_text(const struct world *world, struct rng *rng,
         if (rng_chance(rng, 1, 4))
             treasure->supply = treasure->supply > 0 ? 0 : (uint32_t)rng_between(rng, 1, 4);
     }
-    if (world->options.routes && level >= LEVEL_ROUTES) {
+    if (world->options.routes) {
         keep_places(text, first);
         generate_routes(rng, &spec, hunt->players, text);
     }
-    if (world->options.questions && level >= LEVEL_QUESTIONS)
+    if (world->options.questions)
         generate_questions(rng, text);
-    if (world->photos.happen && level >= LEVEL_PHOTOS)
+    if (world->photos.happen)
         generate_photos(rng, text);
-    if (world->timers.happen && level >= LEVEL_TIMERS) {
+    if (world->timers.happen) {
         keep_places(text, first);
         generate_timer(rng, &spec, first, text);
     }
@@ -536,8 +513,7 @@ void what_if_check(struct world *world, const struct play *played)
             continue;
         if (single)
             check_same(world, played, hunt, first);
-        struct definition *text =
-            draw_text(world, &rng, &world->hunts[i], first, first_level(world, played, hunt));
+        struct definition *text = draw_text(world, &rng, &world->hunts[i], first);
         if (!world->report->failed)
             check_changed(world, played, hunt, text);
         definition_free(text);

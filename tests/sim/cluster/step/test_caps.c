@@ -1,4 +1,4 @@
-/* tests/sim/cluster/step/test_caps.c -- Commands, versions, corrections and removed members beyond
+/* tests/sim/cluster/step/test_caps.c -- Commands, corrections and removed members beyond
  * the core's caps. */
 #include "cluster/ranges/range_state_internal.h"
 #include "cluster/step/requests/corrections.h"
@@ -63,29 +63,6 @@ TEST(a_correction_beyond_the_cap_is_rejected_and_can_be_retried)
     assert_int_equal(sim->answer_request_id, play.request_id);
     assert_int_equal(sim->answer.status, STATUS_OK);
     assert_int_equal(sim->answer.corrected.status, STATUS_OK);
-    play_fini(&play);
-}
-
-TEST(a_version_beyond_the_cap_of_one_epoch_is_cancelled)
-{
-    sim_init_at(sim, SIM_TWO_PHASE, 1, 1, 20000);
-    play_begin(&play, play_hunt(2));
-    for (uint32_t i = 0; i < COMING_MAX; i++)
-        play_define(&play, play_hunt(3 + i));
-    const uint64_t next = sim->defined.active_from_epoch;
-    const uint32_t newest = sim->defined.version;
-    struct definition *definition = play_hunt(1);
-    sim_define(sim, 0, ++play.request_id, definition);
-    definition_free(definition);
-    sim_run(sim, 6000);
-    assert_true(sim_epoch(sim) < next);
-    assert_int_equal(sim->defined.request_id, play.request_id);
-    assert_int_equal(sim->defined.status, STATUS_NOT_FOUND);
-    assert_int_equal(sim->defined.missing_count, 1);
-
-    play_run_to_epoch(&play, next);
-    assert_int_equal(play_now(&play, 0, 0, PLAY_OWN).definition_version, newest);
-    play_define(&play, play_hunt(1));
     play_fini(&play);
 }
 

@@ -61,9 +61,9 @@ static void define(uint64_t request_id, uint32_t points)
 }
 
 /* Starts a cluster with version 1 of the hunt active. */
-static void play_at(uint32_t level, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
+static void play(uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
 {
-    sim_init_at(&sim, level, nodes, ranges, epoch_ms);
+    sim_init(&sim, nodes, ranges, epoch_ms);
     sim_settle(&sim);
     define(1, 10);
     SIM_AWAIT(&sim, sim.defined_count != 0, 2000);
@@ -71,11 +71,6 @@ static void play_at(uint32_t level, uint32_t nodes, uint32_t ranges, uint32_t ep
     while (sim_epoch(&sim) < sim.defined.active_from_epoch)
         sim_run(&sim, 10);
     sim_run(&sim, 20);
-}
-
-static void play(uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
-{
-    play_at(0, nodes, ranges, epoch_ms);
 }
 
 static void send_to_leader(uint64_t request_id, const struct action *action)
@@ -457,88 +452,6 @@ static uint32_t run_until_defined(uint32_t count)
         sim_run(&sim, 1);
     }
     return ms;
-}
-
-TEST(a_range_without_quorum_cancels_a_change_and_is_named)
-{
-    enum { RANGES = 4, SILENT = 2 };
-    play_at(SIM_TWO_PHASE, 3, RANGES, 1000);
-    sim.silent_group = SILENT;
-    sim_run(&sim, 1500);
-    assert_int_equal(sim_leader(&sim, SILENT), SIM_NO_NODE);
-
-    define(2, 20);
-    sim_run(&sim, 2500);
-    assert_int_equal(sim.defined_count, 1);
-    /* The promised epochs have ended, so claims are held, not rejected. */
-    for (uint32_t range = 0; range < RANGES; range++) {
-        const struct action action = click(range, 0, 1, 5);
-        if (range != SILENT)
-            send_to_leader(100 + range, &action);
-    }
-    sim_run(&sim, 500);
-    for (uint32_t range = 0; range < RANGES; range++)
-        assert_null(sim_result(&sim, 100 + range, 0));
-
-    const uint32_t ms = 3000 + run_until_defined(2);
-    assert_true(ms >= 4900 && ms < 5500);
-    assert_int_equal(sim.defined.status, STATUS_NOT_FOUND);
-    assert_int_equal(sim.defined.missing_count, 1);
-    assert_int_equal(sim.defined.missing[0], SILENT);
-    sim_run(&sim, 100);
-    for (uint32_t range = 0; range < RANGES; range++) {
-        if (range == SILENT)
-            continue;
-        const struct result *result = sim_result(&sim, 100 + range, 0);
-        assert_non_null(result);
-        assert_int_equal(result->outcome, OUTCOME_FOUND);
-        assert_int_equal(result->definition_version, 1);
-    }
-
-    /* The range is back, and the same change is made. */
-    sim.silent_group = SIM_NO_GROUP;
-    sim_settle(&sim);
-    define(3, 20);
-    (void)run_until_defined(3);
-    assert_int_equal(sim.defined.status, STATUS_OK);
-    assert_int_equal(sim.defined.version, 3);
-    sim_run(&sim, 3000);
-    for (uint32_t range = 0; range < RANGES; range++) {
-        const struct action action = click(range, 1, 1, 6);
-        const struct result result = answer_to(200 + range, &action);
-        assert_int_equal(result.outcome, OUTCOME_FOUND);
-        assert_int_equal(result.definition_version, 3);
-    }
-    sim_fini(&sim);
-}
-
-/* The range logged the change before it was cut off, and more changes are then cancelled than are
- * remembered. It must not wait forever for the forgotten one. */
-TEST(a_range_that_missed_many_cancelled_changes_goes_on)
-{
-    enum { RANGES = 2, SILENT = 1 };
-    play_at(SIM_TWO_PHASE, 3, RANGES, 1000);
-    const uint32_t old = sim_leader(&sim, SILENT);
-    define(2, 20);
-    SIM_AWAIT(&sim,
-              range_state_learned(cluster_range_state(sim.nodes[old].core, SILENT), HUNT) >= 2,
-              100);
-    sim.silent_group = SILENT;
-    if (sim.defined_count == 1)
-        (void)run_until_defined(2);
-    for (uint32_t i = 0; i < HUNT_VERSIONS_KEPT + 2; i++) {
-        define(3 + i, 20);
-        (void)run_until_defined(sim.defined_count + 1);
-        assert_int_equal(sim.defined.status, STATUS_NOT_FOUND);
-    }
-    sim.silent_group = SIM_NO_GROUP;
-    sim_settle(&sim);
-    sim_run(&sim, 3000);
-    const struct action action = click(SILENT, 0, 1, 5);
-    assert_int_equal(answer_to(100, &action).outcome, OUTCOME_FOUND);
-    assert_true(range_state_promise(cluster_range_state(sim.nodes[sim_leader(&sim, SILENT)].core,
-                                                        SILENT)) == PROMISE_NONE);
-    sim_fini(&sim);
 }
 
 /* Uploads a version in which equal scores share a rank. */

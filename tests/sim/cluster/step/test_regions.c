@@ -466,20 +466,6 @@ TEST(pings_beyond_the_limit_are_reported_as_such)
     assert_string_equal(slow_pings(0), "");
 }
 
-TEST(a_cluster_at_an_older_level_advises_configuring_the_round_trip)
-{
-    lay_out(3, 148, 0);
-    for (uint32_t node = 0; node < 3; node++)
-        sim->nodes[node].knows = LEVEL_SETTINGS - 1;
-    sim_found(sim, 3);
-    sim_run(sim, MEASURE_MS);
-    assert_non_null(strstr(slow_pings(0), "set cluster.round_trip_ms to 170 on every node"));
-    sim->round_trip_ms = 170;
-    sim_restart(sim, 0);
-    sim_run(sim, MEASURE_MS);
-    assert_string_equal(slow_pings(0), "");
-}
-
 TEST(slow_pings_raise_no_warning_while_some_are_fast)
 {
     lay_out(3, 0, 0);

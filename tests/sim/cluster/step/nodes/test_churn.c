@@ -201,8 +201,6 @@ TEST(a_node_restarts_with_a_system_replica_that_is_still_empty)
     sim_init_empty(sim, 3, 2, 1000);
     sim->settings.founding_replicas = 3;
     sim->snapshot_bytes = 200;
-    for (uint32_t node = 0; node < 3; node++)
-        sim->nodes[node].knows = LEVEL_MOVES - 1;
     sim_found(sim, 1);
     play_begin(&play, play_hunt(1));
     for (uint32_t i = 0; i < 5; i++)

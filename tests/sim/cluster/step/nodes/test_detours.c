@@ -528,33 +528,3 @@ TEST(a_detour_leads_to_a_new_boot_as_soon_as_gossip_names_it)
     }
     assert_int_not_equal(0, checked);
 }
-
-TEST(a_new_boot_is_not_probed_before_it_has_advertised_its_level)
-{
-    begin();
-    sim.nodes[1].drops_outgoing = true;
-    sim_restart(&sim, 1);
-    sim.nodes[0].bulk_to[1].probes = 0;
-    deliver_reach(sim.nodes[1].boot, true);
-    sim_run(&sim, REACH_MS);
-    assert_int_equal(0, sim.nodes[0].bulk_to[1].probes);
-    sim_fini(&sim);
-}
-
-TEST(a_node_of_the_previous_release_is_neither_probed_nor_expected_to_probe)
-{
-    sim_init_at(&sim, LEVEL_LINK_PROBES - 1, 3, 1, 10000);
-    sim.level_wait_ms = UINT32_MAX;
-    sim_settle(&sim);
-    /* One node after another is upgraded, and then the second goes back. */
-    for (uint32_t step = 0; step < 4; step++) {
-        const uint32_t node = step < 3 ? step : 1;
-        sim.nodes[node].knows = step < 3 ? 0 : LEVEL_LINK_PROBES - 1;
-        sim_restart(&sim, node);
-        sim.nodes[0].bulk_to[1].probes = 0;
-        run_asserting_named(3 * CALM_MS, false);
-        assert_int_equal(sim.nodes[1].knows == 0, sim.nodes[0].bulk_to[1].probes > 0);
-        assert_detours(0);
-    }
-    sim_fini(&sim);
-}

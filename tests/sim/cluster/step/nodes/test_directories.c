@@ -332,20 +332,8 @@ TEST(a_restarted_node_whose_probes_are_unanswered_does_not_participate)
     begin();
     restart_unanswered();
     assert_false(cluster_may_use_id(core(1)));
-    assert_null(strstr(why_not_ready(1), "0.4.0"));
+    assert_says(1, "waiting for a peer to confirm");
     play_fini(&play);
-}
-
-TEST(a_node_whose_peers_may_predate_probes_says_how_to_upgrade)
-{
-    memset(&play, 0, sizeof play);
-    sim_init_old(sim, 3, RANGES, EPOCH_MS);
-    sim_settle(sim);
-    sim->nodes[1].knows = 0;
-    restart_unanswered();
-    assert_false(cluster_may_use_id(core(1)));
-    assert_says(1, "upgrade all nodes to 0.4.0 first");
-    sim_fini(sim);
 }
 
 /* --- Copies ----------------------------------------------------------------------------------- */

@@ -15,9 +15,6 @@
 #define OLD (LEVEL_NEWEST - 1)
 #define NEW LEVEL_NEWEST
 
-/* A few entries. */
-#define SNAPSHOT_BYTES 2000
-
 /* Long enough for a node to start without any reply from its peers. */
 #define START_MS 4000
 
@@ -33,17 +30,12 @@ static struct cluster_level_view view_of(const struct play *play, uint32_t node)
     return view;
 }
 
-/* Starts a hunt on nodes that support only this level. */
-static void begin_at(struct play *play, uint32_t level)
-{
-    sim_init_at(&play->sim, level, NODES, RANGES, EPOCH_MS);
-    play->sim.level_wait_ms = WAIT_MS;
-    play_begin(play, play_hunt(2));
-}
-
+/* Starts a hunt on nodes of the previous release. */
 static void begin(struct play *play)
 {
-    begin_at(play, OLD);
+    sim_init_at(&play->sim, OLD, NODES, RANGES, EPOCH_MS);
+    play->sim.level_wait_ms = WAIT_MS;
+    play_begin(play, play_hunt(2));
 }
 
 static void run_program(struct play *play, uint32_t node, uint32_t knows)
@@ -126,78 +118,6 @@ TEST(the_level_rises_when_the_last_node_has_been_upgraded_for_a_while)
         run_program(&play, node, 0);
     play_on(&play);
     assert_int_equal(play.sim.error_count, 0);
-    play_fini(&play);
-}
-
-/* Players of the first range. */
-enum { SUBJECT = 7, FRIEND, BYSTANDER };
-
-/* The same action once more. */
-static struct result resend(struct play *play, const struct play_sent *sent)
-{
-    const uint64_t request_id = ++play->request_id;
-    sim_send(&play->sim, sim_leader(&play->sim, sent->range), request_id, &sent->action, 1);
-    sim_run(&play->sim, 50);
-    assert_non_null(sim_result(&play->sim, request_id, 0));
-    return *sim_result(&play->sim, request_id, 0);
-}
-
-/* Under the first release a player could jump to the last seq. Later releases allow it only in
- * steps. */
-static void use_all_seqs(struct play *play, uint32_t player)
-{
-    play->seqs[0][player] = SEQ_FREE_MAX - 1;
-    for (uint32_t i = 0; i <= WINDOW_SEQS; i++) {
-        assert_int_equal(play_now(play, 0, player, PLAY_TREASURES).outcome, OUTCOME_NOTHING);
-        play->seqs[0][player] += SEQ_STEP_MAX - 1;
-    }
-    assert_int_equal(play_page(play, 0, player)->last_seq, SEQ_MAX);
-    play->seqs[0][player] = 2;
-    assert_int_equal(play_now(play, 0, player, PLAY_OWN + 1).outcome, OUTCOME_STALE);
-}
-
-/* Each node takes a snapshot of the range at or after its current state, and restarts from it. */
-static void restart_from_snapshots(struct play *play)
-{
-    const uint64_t now = cluster_applied(play->sim.nodes[0].core, 0);
-    for (uint32_t node = 0; node < NODES; node++) {
-        while (disk_find(&play->sim.nodes[node].disk, 0)->snapshot_index < now)
-            assert_int_equal(play_now(play, 0, BYSTANDER, PLAY_TREASURES).outcome, OUTCOME_NOTHING);
-        run_program(play, node, 0);
-    }
-}
-
-TEST(a_player_without_seqs_can_continue_once_the_level_has_risen)
-{
-    struct play play;
-    begin_at(&play, LEVEL_FIRST);
-    play.sim.snapshot_bytes = SNAPSHOT_BYTES;
-    sim_upgrade_all(&play.sim);
-    assert_int_equal(play_now(&play, 0, FRIEND, PLAY_OWN).outcome, OUTCOME_FOUND);
-    const struct play_sent *find = play_claim(&play, 0, SUBJECT, PLAY_OWN);
-    const struct play_sent *fire =
-        play_react(&play, 0, SUBJECT, &play.players[0][FRIEND], &PLAY_FIRE);
-    use_all_seqs(&play, SUBJECT);
-    restart_from_snapshots(&play);
-    assert_int_equal(play_now(&play, 0, SUBJECT, PLAY_OWN + 1).outcome, OUTCOME_STALE);
-    assert_int_equal(level_of(&play, 0), 1);
-
-    run_until_level(&play, 2);
-    play_on(&play);
-    const struct result stale = play_now(&play, 0, SUBJECT, PLAY_OWN + 1);
-    assert_int_equal(stale.outcome, OUTCOME_STALE);
-    play.seqs[0][SUBJECT] = stale.remark.last_seq;
-    assert_int_equal(play_now(&play, 0, SUBJECT, PLAY_OWN + 1).outcome, OUTCOME_FOUND);
-    for (uint32_t starts = 0; starts < 2; starts++) {
-        assert_true(resend(&play, find).replayed);
-        assert_int_equal(resend(&play, fire).outcome, OUTCOME_STALE);
-        restart_from_snapshots(&play);
-    }
-    assert_int_equal(play_now(&play, 0, SUBJECT, PLAY_OWN + 2).outcome, OUTCOME_FOUND);
-    play_run_to_epoch(&play, sim_epoch(&play.sim) + 3);
-    assert_true(play_page(&play, 0, SUBJECT)->score == 3 * PLAY_OWN_POINTS);
-    assert_int_equal(play_page(&play, 0, FRIEND)->reactions, 1);
-    play_assert_replicas_agree(&play);
     play_fini(&play);
 }
 
@@ -408,6 +328,7 @@ TEST(a_node_that_runs_an_older_release_on_a_rolled_back_directory_is_ignored)
         play_on(&play);
     }
     assert_true(applied(&play, 1) == before);
+    assert_non_null(strstr(play.sim.warning, "is not listened to"));
     for (uint32_t range = 0; range < RANGES; range++)
         assert_true(sim_leader(&play.sim, range) != 1);
     play_fini(&play);
@@ -437,7 +358,7 @@ TEST(a_node_that_does_not_support_the_clusters_level_cannot_join)
     sim_init_alone(&sim, 3, 3, 1, EPOCH_MS);
     sim_settle(&sim);
     assert_int_equal(cluster_level(sim.nodes[0].core), LEVEL_NEWEST);
-    sim.nodes[1].knows = 1;
+    sim.nodes[1].knows = OLD;
     sim_join(&sim, 1, 0);
     sim_run(&sim, 5000);
     assert_int_equal(system_state_members(cluster_system(sim.nodes[0].core)), 1);
@@ -476,7 +397,7 @@ TEST(a_node_that_a_quorum_needs_is_not_excluded)
 TEST(the_only_copy_is_not_excluded_in_favour_of_empty_replicas)
 {
     struct play play;
-    sim_init_alone_at(&play.sim, 2, NODES, NODES, RANGES, EPOCH_MS);
+    sim_init_alone_at(&play.sim, OLD, NODES, NODES, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(2));
     play.sim.level_wait_ms = 100 * WAIT_MS;
     run_program(&play, 0, OLD);
@@ -490,12 +411,12 @@ TEST(the_only_copy_is_not_excluded_in_favour_of_empty_replicas)
     play.sim.silent_group = SIM_NO_GROUP;
     command(&play, 1,
             &(struct level_command){.mode = LEVEL_RAISE,
-                                    .level = 3,
+                                    .level = NEW,
                                     .without_count = 1,
                                     .without = {play.sim.members[0].id}});
     sim_run(&play.sim, 2 * WAIT_MS);
     assert_int_not_equal(sim_leader(&play.sim, GROUP_SYSTEM), SIM_NO_NODE);
-    assert_int_equal(level_of(&play, 1), 2);
+    assert_int_equal(level_of(&play, 1), OLD);
     play_fini(&play);
 }
 
@@ -534,35 +455,10 @@ static bool is_left_out(const struct play *play, uint32_t node)
 /* All nodes are upgraded, and the level would not rise by itself within a test. */
 static void begin_upgraded(struct play *play)
 {
-    begin_at(play, LEVEL_FIRST);
+    begin(play);
     play->sim.level_wait_ms = 100 * WAIT_MS;
     sim_upgrade_all(&play->sim);
     sim_run(&play->sim, 1100);
-}
-
-TEST(one_command_raises_the_level_as_far_as_all_nodes_support)
-{
-    struct play play;
-    begin_upgraded(&play);
-    command(&play, 1, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
-    run_until_level(&play, LEVEL_NEWEST);
-    play_on(&play);
-    play_fini(&play);
-}
-
-TEST(a_command_does_not_raise_the_level_after_a_later_upgrade)
-{
-    struct play play;
-    begin_upgraded(&play);
-    run_program(&play, 2, OLD);
-    command(&play, 1, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
-    run_until_level(&play, OLD);
-    sim_run(&play.sim, 100);
-    run_program(&play, 2, 0);
-    sim_run(&play.sim, WAIT_MS);
-    assert_int_equal(level_of(&play, 1), OLD);
-    assert_int_equal(view_of(&play, 1).waits, LEVEL_WAITS_FOR_REST);
-    play_fini(&play);
 }
 
 TEST(a_member_that_died_after_its_upgrade_is_excluded_on_request)
@@ -571,7 +467,7 @@ TEST(a_member_that_died_after_its_upgrade_is_excluded_on_request)
     begin_upgraded(&play);
     sim_off(&play.sim, 2);
     sim_run(&play.sim, WAIT_MS);
-    command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
+    command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = NEW});
     sim_run(&play.sim, WAIT_MS);
     assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_MARKS);
     raise_without(&play, 2);
@@ -592,127 +488,6 @@ TEST(an_upgraded_member_that_a_quorum_needs_is_not_excluded)
     sim_run(&play.sim, 100);
     assert_int_equal(view_of(&play, 0).count, NODES);
     play_fini(&play);
-}
-
-/* --- Programs below LEVEL_SERVED_MIN ----------------------------------------------------------- */
-
-#define OUTDATED (LEVEL_SERVED_MIN - 1)
-#define ADVICE   "upgrade all nodes to 0.4.0 first, or stop them all and start them on this release"
-
-static const char *why_not_ready(const struct sim *sim, uint32_t node)
-{
-    const char *reason;
-    return cluster_ready(sim->nodes[node].core, &reason) ? "ready" : reason;
-}
-
-static void assert_advises(const char *text)
-{
-    if (strstr(text, ADVICE) == NULL)
-        fail_msg("no advice in: %s", text);
-}
-
-/* The nodes support the level `known`, and the cluster is held at `level`. */
-static void begin_held(struct play *play, uint32_t level, uint32_t known)
-{
-    begin_at(play, level);
-    play->sim.level_wait_ms = 100 * WAIT_MS;
-    for (uint32_t node = 0; node < NODES; node++) {
-        play->sim.nodes[node].knows = known;
-        sim_restart(&play->sim, node);
-    }
-    sim_settle(&play->sim);
-}
-
-static void restart_as(struct play *play, uint32_t node, uint32_t knows)
-{
-    play->sim.nodes[node].knows = knows;
-    sim_restart(&play->sim, node);
-    sim_run(&play->sim, START_MS);
-}
-
-TEST(a_node_among_outdated_peers_says_what_to_do_and_can_go_back)
-{
-    const uint32_t programs[] = {LEVEL_FIRST, LEVEL_WAL_PREALLOCATION, OUTDATED};
-    for (size_t i = 0; i < sizeof programs / sizeof programs[0]; i++) {
-        struct play play;
-        begin_held(&play, LEVEL_FIRST, programs[i]);
-        restart_as(&play, 2, 0);
-        const uint64_t before = applied(&play, 2);
-        play_on(&play);
-        command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
-        sim_run(&play.sim, WAIT_MS);
-        assert_int_equal(applied(&play, 2), before);
-        assert_advises(why_not_ready(&play.sim, 2));
-        assert_int_equal(play.sim.nodes[2].disk.level, 0);
-        run_program(&play, 2, programs[i]);
-        play_on(&play);
-        play_fini(&play);
-    }
-}
-
-TEST(an_outdated_member_gets_no_entries_and_holds_back_every_level)
-{
-    struct play play;
-    begin_held(&play, LEVEL_FIRST, NEW);
-    restart_as(&play, 2, OUTDATED);
-    assert_advises(play.sim.warning);
-    const uint64_t before = applied(&play, 2);
-    play_on(&play);
-    command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
-    sim_run(&play.sim, WAIT_MS);
-    assert_int_equal(applied(&play, 2), before);
-    assert_string_equal(why_not_ready(&play.sim, 0), "ready");
-    assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_NODES);
-    for (uint32_t node = 0; node < NODES; node++)
-        assert_int_equal(play.sim.nodes[node].disk.level, 0);
-    run_program(&play, 2, OLD);
-    run_until_level(&play, 2);
-    play_fini(&play);
-}
-
-TEST(the_previous_release_is_upgraded_node_by_node_at_the_first_level)
-{
-    struct play play;
-    begin_held(&play, LEVEL_FIRST, OLD);
-    upgrade_all(&play);
-    assert_int_equal(level_of(&play, 0), LEVEL_FIRST);
-    assert_null(strstr(play.sim.warning, "is not listened to"));
-    play_fini(&play);
-}
-
-TEST(an_outdated_node_cannot_join_at_a_level_that_it_supports)
-{
-    struct sim sim;
-    sim_init_alone_at(&sim, 2, 2, 3, 1, EPOCH_MS);
-    sim_settle(&sim);
-    sim.level_wait_ms = 100 * WAIT_MS;
-    sim.nodes[0].knows = 0;
-    sim_restart(&sim, 0);
-    sim_settle(&sim);
-    sim.nodes[1].knows = OUTDATED;
-    sim_join(&sim, 1, 0);
-    for (uint32_t ms = 0; ms < START_MS; ms += 10) {
-        sim_run(&sim, 10);
-        assert_string_equal(why_not_ready(&sim, 0), "ready");
-    }
-    assert_int_equal(system_state_members(cluster_system(sim.nodes[0].core)), 1);
-    assert_non_null(strstr(sim.error, "does not take this node in"));
-    assert_advises(sim.warning);
-    sim_fini(&sim);
-}
-
-TEST(an_empty_node_accepts_no_state_from_an_outdated_cluster)
-{
-    struct sim sim;
-    sim_init_alone_at(&sim, 2, 2, 3, 1, EPOCH_MS);
-    sim_settle(&sim);
-    sim.nodes[1].knows = 0;
-    sim_join(&sim, 1, 0);
-    sim_run(&sim, START_MS);
-    assert_null(cluster_settings(sim.nodes[1].core));
-    assert_advises(why_not_ready(&sim, 1));
-    assert_int_equal(sim.nodes[1].disk.level, 0);
-    sim_fini(&sim);
 }
 
 /* --- Advertisements --------------------------------------------------------------------------- */

@@ -52,11 +52,11 @@ static enum sim_fate watch(const struct message *message)
     return SIM_ARRIVES;
 }
 
-static void begin_at(uint32_t level, uint32_t nodes, uint32_t epoch_ms)
+static void begin_with(uint32_t nodes, uint32_t epoch_ms)
 {
     memset(&play, 0, sizeof play);
     responses_lost = false;
-    sim_init_at(sim, level, nodes, 1, epoch_ms);
+    sim_init(sim, nodes, 1, epoch_ms);
     sim->fate = watch;
     sim_settle(sim);
     play_find_players(&play);
@@ -65,7 +65,7 @@ static void begin_at(uint32_t level, uint32_t nodes, uint32_t epoch_ms)
 
 static void begin(uint32_t nodes)
 {
-    begin_at(0, nodes, EPOCH_MS);
+    begin_with(nodes, EPOCH_MS);
 }
 
 /* Returns the one of four nodes that has no replica of the system group. */
@@ -219,7 +219,7 @@ TEST(a_delayed_report_does_not_lower_a_watermark)
 
 TEST(a_leader_has_the_watermark_of_every_acknowledgement)
 {
-    begin_at(0, 3, 1000);
+    begin_with(3, 1000);
     play_begin(&play, play_hunt(1));
     const uint32_t follower = find_follower();
     for (uint32_t number = 0; number < 3; number++) {
@@ -564,14 +564,6 @@ TEST(a_rollback_that_is_reported_late_is_judged_by_the_address_from_before_the_s
     assert_false(rejoins_after_a_late_response(true));
 }
 
-TEST(a_rolled_back_node_does_not_rejoin_where_replicas_cannot_move)
-{
-    begin_at(LEVEL_MOVES - 1, 3, EPOCH_MS);
-    roll_back();
-    sim_run(sim, 5000);
-    assert_false(cluster_rejoins(core(0)));
-}
-
 static struct watermark_message replacement(uint32_t node)
 {
     struct watermark_message notice = response_of(1);
@@ -584,7 +576,7 @@ static struct watermark_message replacement(uint32_t node)
 
 TEST(a_leader_that_is_replaced_by_a_recovery_stops_at_once_and_for_good)
 {
-    begin_at(0, 3, 1000);
+    begin_with(3, 1000);
     play_begin(&play, play_hunt(1));
     const uint32_t node = sim_leader(sim, RANGE);
     uint64_t term;
@@ -834,7 +826,7 @@ static enum sim_fate lose_system_entries(const struct message *message)
 
 TEST(a_system_replica_that_only_hears_its_leader_has_not_caught_up)
 {
-    begin_at(0, 3, 1000);
+    begin_with(3, 1000);
     const uint32_t node = find_follower();
     sim_off(sim, node);
     play_define(&play, play_hunt(1));
@@ -868,7 +860,7 @@ static enum sim_fate check_unapplied_entries(const struct message *message)
 
 TEST(a_system_replica_with_committed_entries_to_apply_has_not_caught_up)
 {
-    begin_at(0, 3, 1000);
+    begin_with(3, 1000);
     const uint32_t node = find_follower();
     sim->caps.step_effects = 1;
     sim_restart(sim, node);
@@ -883,7 +875,7 @@ TEST(a_system_replica_with_committed_entries_to_apply_has_not_caught_up)
 TEST(a_restarted_leader_is_not_ready_while_it_replays_its_log)
 {
     const char *reason;
-    begin_at(0, 1, 1000);
+    begin_with(1, 1000);
     play_begin(&play, play_hunt(1));
     for (uint32_t number = 0; number < 10; number++)
         assert_int_equal(play_now(&play, RANGE, number, PLAY_OWN).outcome, OUTCOME_FOUND);
@@ -984,7 +976,7 @@ TEST(stamps_do_not_fall_below_a_restored_snapshot)
 TEST(request_ids_differ_between_boots)
 {
     uint64_t earlier[3] = {0};
-    begin_at(0, 3, 1000);
+    begin_with(3, 1000);
     play_begin(&play, play_hunt(1));
     const uint32_t node = find_follower();
     for (uint32_t boot = 0; boot < 2; boot++) {

@@ -101,9 +101,9 @@ static void count_afresh(void)
 }
 
 /* The nodes support this level; 0: the newest. Caps and snapshots are as set in `sim`. */
-static void found(uint32_t level)
+static void found(void)
 {
-    found_three_and_join(level);
+    found_three_and_join(0);
     await_agreement();
     count_afresh();
 }
@@ -123,7 +123,7 @@ TEST_FIXTURE(prepare, scenario_end);
 
 TEST(the_traffic_for_a_change_does_not_depend_on_the_size_of_the_system_state)
 {
-    found(0);
+    found();
     size_t bytes = 0;
     for (uint32_t version = 0; version < 4; version++) {
         struct definition *definition = wide_hunt(0, version);
@@ -143,7 +143,7 @@ TEST(the_traffic_for_a_change_does_not_depend_on_the_size_of_the_system_state)
 TEST(changes_survive_losses_elections_restarts_and_compaction)
 {
     sim->snapshot_bytes = 500;
-    found(0);
+    found();
     network = LOSSY;
     for (uint32_t round = 0; round < 6; round++) {
         for (uint32_t i = 0; i < 20; i++) {
@@ -161,7 +161,7 @@ TEST(changes_survive_losses_elections_restarts_and_compaction)
 
 TEST(a_long_backlog_arrives_in_several_responses)
 {
-    found(0);
+    found();
     network = CUT;
     for (uint32_t i = 0; i < SYSTEM_CHANGES_MAX + 10; i++) {
         change();
@@ -187,7 +187,7 @@ static void assert_one_copy_each_then_changes(void)
 TEST(a_node_that_lags_by_more_entries_than_are_kept_gets_one_full_copy)
 {
     sim->caps.system_changes_kept = 10;
-    found(0);
+    found();
     network = CUT;
     for (uint32_t i = 0; i < 11; i++) {
         change();
@@ -198,7 +198,7 @@ TEST(a_node_that_lags_by_more_entries_than_are_kept_gets_one_full_copy)
 
 TEST(a_node_that_lags_by_more_bytes_than_are_kept_gets_one_full_copy)
 {
-    found(0);
+    found();
     network = CUT;
     for (size_t bytes = 0, version = 0; bytes <= SYSTEM_CHANGES_KEPT_BYTES; version++) {
         /* Ranges hear of a version through their leader's copy, so these are cancelled. */
@@ -215,7 +215,7 @@ TEST(a_node_that_lags_by_more_bytes_than_are_kept_gets_one_full_copy)
 TEST(copies_finish_while_entries_keep_coming)
 {
     sim->caps.system_copy_chunks = 1;
-    found(0);
+    found();
     for (uint32_t version = 0; version < 6; version++)
         play_define(&play, wide_hunt(0, version));
     sim_restart(sim, 3);
@@ -234,7 +234,7 @@ TEST(copies_finish_while_entries_keep_coming)
 
 TEST(moving_a_system_replica_sends_no_full_copy_to_the_other_nodes)
 {
-    found(0);
+    found();
     const struct cluster_event drain = {
         .kind = EVENT_MEMBER_STATE,
         .member_state = {.request_id = ++play.request_id,
@@ -251,30 +251,9 @@ TEST(moving_a_system_replica_sends_no_full_copy_to_the_other_nodes)
     assert_in_range(seen.copies, 0, 1); /* for the node whose replica was removed */
 }
 
-TEST(incremental_changes_are_sent_only_once_the_level_has_risen)
-{
-    found(LEVEL_SYSTEM_CHANGES - 1);
-    change();
-    await_agreement();
-    assert_int_equal(0, seen.changes + seen.accepting);
-    sim_upgrade_all(sim);
-    for (uint32_t ms = 0; cluster_level(sim->nodes[leader()].core) < LEVEL_SYSTEM_CHANGES;
-         ms += 50) {
-        assert_true(ms < PATIENCE_MS);
-        change();
-        sim_run(sim, 50);
-    }
-    await_agreement();
-    count_afresh();
-    change();
-    await_agreement();
-    assert_int_equal(2, seen.changes);
-    assert_int_equal(0, seen.copies);
-}
-
 TEST(changes_of_another_cluster_or_after_a_gap_are_ignored)
 {
-    found(0);
+    found();
     network = CUT;
     const uint64_t known = cluster_applied(core(0), GROUP_SYSTEM);
     const uint64_t digest = system_state_digest(system_of(0));
@@ -306,7 +285,7 @@ TEST(changes_of_another_cluster_or_after_a_gap_are_ignored)
 TEST(a_replica_that_waits_to_start_ignores_a_copy_older_than_its_snapshot)
 {
     sim->snapshot_bytes = 500;
-    found(0);
+    found();
     network = CUT;
     for (uint32_t i = 0; i < 40; i++) {
         change_a_setting();
@@ -390,7 +369,7 @@ static void deliver_copy(uint32_t node)
 TEST(a_copy_from_another_cluster_is_ignored)
 {
     sim->settings.cluster_id = 2;
-    found(0);
+    found();
     for (uint32_t i = 0; i < 10; i++) {
         change_a_setting();
         sim_run(sim, 10);
@@ -398,7 +377,7 @@ TEST(a_copy_from_another_cluster_is_ignored)
     const uint64_t index = pull_copy();
     sim_fini(sim);
     (void)prepare(NULL);
-    found(0);
+    found();
     assert_in_range(cluster_system_index(core(4)), 1, index - 1);
     deliver_copy(4);
     assert_int_equal(cluster_settings(core(4))->cluster_id, 1);
@@ -406,7 +385,7 @@ TEST(a_copy_from_another_cluster_is_ignored)
 
 TEST(a_replica_ignores_copies_until_it_has_lost_its_leader)
 {
-    found(0);
+    found();
     const uint32_t node = (leader() + 1) % 3;
     const uint64_t known = cluster_system_index(core(node));
     sim->nodes[node].drops_group = GROUP_SYSTEM;
@@ -421,7 +400,7 @@ TEST(a_replica_ignores_copies_until_it_has_lost_its_leader)
 
 TEST(a_copy_does_not_replace_a_state_that_a_snapshot_is_reading)
 {
-    found(0);
+    found();
     for (uint32_t number = 0; number < 4; number++) /* more than SNAPSHOT_CHUNKS_AHEAD */
         play_define(&play, wide_hunt(number, 0));
     const uint32_t node = (leader() + 1) % 3;
@@ -445,7 +424,7 @@ TEST(a_copy_does_not_replace_a_state_that_is_being_sent_to_a_follower)
 {
     sim->snapshot_bytes = 500;
     sim->caps.snapshot_send_window = 1;
-    found(0);
+    found();
     const uint32_t node = leader(), follower = (node + 1) % 3;
     sim_off(sim, follower);
     for (uint32_t i = 0; i < 100; i++) {
@@ -468,7 +447,7 @@ TEST(a_copy_does_not_replace_a_state_that_is_being_sent_to_a_follower)
 TEST(a_transfer_in_progress_is_shared_only_until_the_member_list_changes)
 {
     sim->caps.system_copy_chunks = 1;
-    found(0);
+    found();
     change_a_setting();
     sim_run(sim, 20);
     const uint64_t pinned = pull_copy();
