@@ -24,6 +24,7 @@ UPDATE = "tests/style/reference_hunt_keys.py . --update"
 PRINTER = r"""
 #include <stdio.h>
 #include "cluster/hunt/hunt_key_table.c"
+#include "cluster/values/levels.h"
 #define TEXT(text) (text != NULL ? text : "")
 int main(void) {
     for (int i = 0; i < 2; i++, puts(""))
@@ -32,7 +33,8 @@ int main(void) {
                    TEXT(k->words[0]), TEXT(k->words[1]), TEXT(k->words[2]), TEXT(k->words[3]), TEXT(k->schema),
                    TEXT(k->help), (long long)k->min,
                    (long long)k->max / (k->type == KEY_DECIMAL ? HUNT_KEY_DECIMAL_UNIT : 1), (long long)k->fallback,
-                   k->level, k->required, k->always, k->summary != NULL, k->field.size + k->marker.size > 0);
+                   k->level > LEVEL_SERVED_MIN ? k->level : 0, k->required, k->always, k->summary != NULL,
+                   k->field.size + k->marker.size > 0);
 }
 """
 IMPLIED_SCHEMAS = {"time": "Moment", "name": "Id", "code": "TreasureCode"}
@@ -65,7 +67,7 @@ class Key:
     min: int
     max: int
     fallback: int
-    level: int
+    level: int  # 0 if every served level has the key
     required: int
     always: int
     summarised: int

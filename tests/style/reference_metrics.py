@@ -49,7 +49,7 @@ class Metric:
 
 
 def scrape() -> dict[str, Metric]:
-    """The metrics of a new one-node cluster at the newest level, which serves every family."""
+    """The metrics of a new one-node cluster, which serves every family."""
     with Node() as node:
         text = send(node, "GET", "/metrics").body.decode()
     metrics: dict[str, Metric] = {}
@@ -89,14 +89,12 @@ def page_blocks(root: Path) -> Iterator[str]:
                      "that node and its view of the cluster. Every label but `hunt` and `pair` has a fixed set of "
                      "values. Histograms have the usual `_bucket`, `_sum` and `_count` series. The "
                      "[glossary](glossary.md) defines the terms.")
-    yield from prose("The metrics under Epochs, Ranges and Hunts appear once the node has joined a cluster, and "
-                     "`cairn_last_backup_seconds` from [level](releases.md#levels) 3 on. `cairn_broken_link` has "
-                     "series only while a link is broken. All others are always present. Those of an unused feature "
-                     "(peers, TLS, the archive, photos) are 0.")
+    yield from prose("The metrics under Epochs, Ranges and Hunts appear once the node has joined a cluster. "
+                     "`cairn_broken_link` has series only while a link is broken. All others are always present. Those "
+                     "of an unused feature (peers, TLS, the archive, photos) are 0.")
     yield from prose("Those under Hunts are cluster-wide and refreshed every five seconds, so aggregate them with "
                      "`max by (hunt)`. Each has one series for each of up to 64 hunts, which ends when the hunt is "
-                     "deleted. Unlisted and frozen hunts appear only if the scrape has the admin or back-end token. "
-                     "Players, finds, corrections and throttled changes need level 12, and photos level 13.")
+                     "deleted. Unlisted and frozen hunts appear only if the scrape has the admin or back-end token.")
     yield from prose("This page is generated. Do not edit it: change "
                      f"[node.c](../node/routes/metrics/node.c), rebuild, and run `{UPDATE}`.")
     sections: dict[str, list[list[str]]] = {}
