@@ -45,15 +45,13 @@ def start_all(count: int, lan: str | None) -> None:
         nodes.start(stopped, lan)
 
 
-def print_summary(path: str, note: str, has_safari: bool, lan: str | None) -> None:
+def print_summary(path: str, note: str, lan: str | None) -> None:
     first = NODES[0]
-    safari = (f"{first.public_url(lan)}/play/safari" if has_safari
-              else "needs a newer cluster level: cairnctl level raise; ./dev up")
     lines = ["",
              f"Play        {first.public_url(lan)}{path}",
              *([note] if note else []),
              f"Big screen  {first.public_url(lan)}/screen/island",
-             f"Photo hunt  {safari}",
+             f"Photo hunt  {first.public_url(lan)}/play/safari",
              f"Cluster     {first.url}/admin#/cluster",
              "  ./dev kill n1     kill a node, and watch the others take over",
              "  ./dev start n1    start it again; ./dev add adds another",
@@ -76,19 +74,16 @@ def up(arguments: argparse.Namespace) -> None:
     choose_streets(arguments.streets)
     start_all(arguments.nodes, lan)
     island = samples.publish_island(first)
-    has_safari = samples.publish_safari(first)
+    samples.publish_safari(first)
     load_hunt = samples.publish_load_hunt(first)
-    if island:
-        samples.wait_until_active(first, "island")
-    if has_safari:
-        samples.wait_until_active(first, "safari")
-    samples.wait_until_active(first, load_hunt)
+    for hunt in ("island", "safari", load_hunt):
+        samples.wait_until_active(first, hunt)
     simulation.start(load_hunt)
     path, note = samples.describe_island(island)
     if was_stopped and not arguments.no_check:
         print(f"You can play now: {first.public_url(lan)}{path}")
         failover.check(load_hunt, lan)
-    print_summary(path, note, has_safari, lan)
+    print_summary(path, note, lan)
 
 
 def quorum_advice() -> str:

@@ -12,7 +12,7 @@ from local.simulation import load_command
 from up import cluster
 
 PLAYERS, RATE = 500, 400
-PHASE_S = 1  # of load before, during and after the node's absence
+PHASE_CLAIMS = 100  # before, during and after the node's absence
 RECORD = RUN / "play.record"
 
 
@@ -24,7 +24,15 @@ def choose_victim() -> tuple[Node, set[int]] | None:
     return next(((node, led) for node in nodes.running()[1:] if (led := cluster.led_by(view, node.name))), None)
 
 
-def kill_and_restart(urls: list[str], lan: str | None) -> None:
+def wait_for_claims(load: Process) -> None:
+    def count() -> int:
+        return RECORD.read_bytes().count(b"\n") if RECORD.exists() else 0
+
+    wanted = count() + PHASE_CLAIMS
+    load.wait("its claims", lambda: count() >= wanted)
+
+
+def kill_and_restart(load: Process, urls: list[str], lan: str | None) -> None:
     victim = wait_until("three running voters and a leader in every range", choose_victim, pause_s=0.1)
     assert victim is not None
     node, ranges = victim
@@ -32,7 +40,7 @@ def kill_and_restart(urls: list[str], lan: str | None) -> None:
     stop([node])
     took_s = cluster.wait_for_leaders(urls, node.name, ranges, killed_at, WAIT_S)
     print(f"  Killed {node.name}. Its {len(ranges)} ranges had new leaders after {took_s:.1f} s.")
-    time.sleep(PHASE_S)
+    wait_for_claims(load)
     started_at = time.monotonic()
     nodes.start([node], lan)
     print(f"  Restarted {node.name}, which was ready after {time.monotonic() - started_at:.1f} s.")
@@ -63,10 +71,9 @@ def check(hunt: str, lan: str | None) -> None:
     command = [*load_command(hunt, PLAYERS, RATE, seed=2), f"--target={nodes.urls(nodes.running())}",
                f"--record={RECORD}", "--seconds=300"]
     with Process("cairn-load", log, command) as load:
-        load.wait("its first claims", lambda: RECORD.exists() and RECORD.stat().st_size)
-        time.sleep(PHASE_S)
-        kill_and_restart(urls, lan)
-        time.sleep(PHASE_S)
+        wait_for_claims(load)
+        kill_and_restart(load, urls, lan)
+        wait_for_claims(load)
         if load.stop(signal.SIGINT) != 0:
             raise Failure(f"cairn-load failed; {load.log_tail()}")
     last_epoch = int(nodes.running()[0].get("/v1/cluster")[1]["epoch"])

@@ -30,14 +30,14 @@ def read_hunt(node: Endpoint, hunt: str) -> Json | None:
     return answer.value if answer.status == 200 else None
 
 
-def publish_island(node: Endpoint) -> Json | None:
-    """Returns the island as the cluster has it, or None if the cluster's level is too low for the sample."""
+def publish_island(node: Endpoint) -> Json:
+    """Returns the island as the cluster has it."""
     if read_hunt(node, "island") is None:
         # The file is also an example, so the note is added only here, where the bots play.
         text = re.sub(r"(?m)^  welcome: \|-\n(    .*\n)+", rf"\g<0>    {BOTS_NOTE}\n",
                       (FOLDER / "island.yaml").read_text(encoding="utf-8"))
-        call(node, "PUT", "island", text.encode(), headers=[*YAML, ("If-None-Match", "*")], allow=501)
-    island = read_hunt(node, "island")
+        call(node, "PUT", "island", text.encode(), headers=[*YAML, ("If-None-Match", "*")])
+    island: Json = call(node, "GET", "island").value
     # Uploads are idempotent, and complete an interrupted run.
     for path in sorted(FOLDER.glob("island/*.webp")):
         picture = path.read_bytes()
@@ -47,17 +47,14 @@ def publish_island(node: Endpoint) -> Json | None:
     return island
 
 
-def publish_safari(node: Endpoint) -> bool:
-    """Returns False if the cluster's level is too low for photos."""
+def publish_safari(node: Endpoint) -> None:
     if read_hunt(node, "safari") is None:
-        call(node, "PUT", "safari", (FOLDER / "safari.yaml").read_bytes(), headers=[*YAML, ("If-None-Match", "*")],
-             allow=501)
-    return read_hunt(node, "safari") is not None
+        call(node, "PUT", "safari", (FOLDER / "safari.yaml").read_bytes(), headers=[*YAML, ("If-None-Match", "*")])
 
 
 def publish_load_hunt(node: Endpoint) -> str:
     """Publishes Harbour Night for the simulated load, and returns its id: `harbour`, unless someone has changed it."""
-    # The load needs no `look`, which an old cluster's level may lack. A published one stays.
+    # The load needs no `look`, but a published one stays.
     text = re.sub(rb"(?m)^look: .*\n", b"", (FOLDER / "harbour.yaml").read_bytes())
     sample = call(node, "PUT", "harbour?dry_run=true&understood=true", text, headers=YAML).value["understood"]
     present = read_hunt(node, "harbour") or sample
@@ -76,10 +73,8 @@ def wait_until_active(node: Endpoint, hunt: str) -> None:
     wait_until(f"{hunt} to become active", lambda: int(node.get("/v1/cluster")[1]["epoch"]) >= first_epoch, pause_s=0.1)
 
 
-def describe_island(island: Json | None) -> tuple[str, str]:
+def describe_island(island: Json) -> tuple[str, str]:
     """Returns the path at which to start playing, and a note if that takes more than one click on the front page."""
-    if island is None:
-        return "/", "The island needs a newer cluster level: cairnctl level raise; ./dev up"
     if "join" not in island or island["join"].get("closed"):
         return "/", "Your island was kept as it is, and takes no new players."
     if not island["join"].get("open") or not island.get("listed", True):
