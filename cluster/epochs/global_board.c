@@ -176,14 +176,27 @@ size_t global_board_memory(const struct global_board *board, const struct global
     return bytes;
 }
 
+/* Counts the players who rank before an unlisted one. An erased player can be listed under their
+ * former id, so the count stays below that of the players who have reached the score. */
+static uint64_t count_ahead_of_unlisted(const struct global_hunt *hunt, int64_t score)
+{
+    const uint64_t above = global_hunt_above(hunt, score);
+    if (hunt->ties == TIES_SHARED || above >= hunt->entry_count)
+        return above;
+    const uint64_t reached = global_hunt_above(hunt, score - 1);
+    if (reached > hunt->entry_count)
+        return hunt->entry_count;
+    return reached > above ? reached - 1 : above;
+}
+
 uint64_t global_board_rank(const struct global_board *board, uint16_t hunt, int64_t score,
                            const struct player_id *player)
 {
     const struct global_hunt *found = global_board_hunt(board, hunt);
     if (found == NULL)
         return 0;
-    const struct global_entry *entry = player != NULL ? global_hunt_entry(found, player) : NULL;
-    return entry != NULL ? entry->rank : global_hunt_above(found, score) + 1;
+    const struct global_entry *entry = global_hunt_entry(found, player);
+    return entry != NULL ? entry->rank : count_ahead_of_unlisted(found, score) + 1;
 }
 
 /* --- Building --------------------------------------------------------------------------------- */

@@ -4,15 +4,16 @@
  * A board is complete if it includes every range; every node then builds the same board. Otherwise
  * it is partial: it lists the missing ranges and does not count their players.
  *
- * A player's rank is 1 plus the number of players with a higher score. The exception is the top
- * list of a hunt in which the first to reach a score wins ties: there the rank is the position in
- * the list, and only equal scores with equal times share one. A listed player has that same rank in
- * every response.
+ * A player's rank is 1 plus the number of players with a higher score. The exception is a hunt in
+ * which the first to reach a score wins ties. In its top list the rank is the position, and only
+ * equal scores with equal times share one. Its unlisted players rank after all listed ones, also
+ * after those with the same score; among themselves, equal scores share a rank. A listed player has
+ * the same rank in every response.
  *
- * From LEVEL_FROZEN_FIXED on, a board also holds the frozen boards of the hunts that are frozen by
- * then. A hunt's freeze is that of its highest version in any summary. Its frozen board is partial
- * while a range is missing or does not have that freeze. Hunts that lack the same ranges share a
- * frozen board, so there is usually one.
+ * A board also holds the frozen boards of the hunts that are frozen by then. A hunt's freeze is
+ * that of its highest version in any summary. Its frozen board is partial while a range is missing
+ * or does not have that freeze. Hunts that lack the same ranges share a frozen board, so there is
+ * usually one.
  *
  * Only the hunts whose sections differ from those of a base board are merged; the others are shared
  * with it. The result does not depend on the base.
@@ -87,7 +88,7 @@ struct global_board *global_board_frozen(const struct global_board *board, uint1
 /* Returns the memory that the board does not share with `other` (optional), without summaries. */
 size_t global_board_memory(const struct global_board *board, const struct global_board *other);
 
-/* Returns the rank for this score. If `player` (optional) is in the top list, returns the listed
+/* Returns the rank of a player with this score. If they are in the top list, returns the listed
  * rank regardless of the score. Returns 0 if the board does not include the hunt. */
 uint64_t global_board_rank(const struct global_board *board, uint16_t hunt, int64_t score,
                            const struct player_id *player);

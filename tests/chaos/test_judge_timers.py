@@ -6,6 +6,7 @@ import re
 from recordings import recording
 
 from harness.cases import main
+from judge.ranks import allowed_ranks
 from judge.verdict import judge
 
 
@@ -110,6 +111,24 @@ def test_equal_times_that_do_not_share_a_rank():
         neighbours(evidence, True)[1]["rank"] += 1
 
     detects(separate, "has a wrong order or rank")
+
+
+def test_a_page_whose_rank_is_not_that_of_the_board():
+    def promote(evidence):
+        for page in evidence.shown("player"):
+            page["body"]["rank"] = 1
+
+    detects(promote, "has a rank that disagrees with the board")
+
+
+def test_an_unlisted_player_shares_a_listed_rank_only_with_shared_ties():
+    def best_rank(ranks, ties_first):
+        listed = [{"player": str(at), "rank": rank} for at, rank in enumerate(ranks)]
+        return allowed_ranks({"entries": listed, "players": 1010}, "slowest", ties_first).start
+
+    assert best_rank(range(1, 1001), ties_first=True) == 1001
+    assert best_rank([1] * 1000, ties_first=True) == 1001
+    assert best_rank([1] * 1000, ties_first=False) == 1
 
 
 def test_a_wrong_division_rank():

@@ -29,3 +29,14 @@ def division_ranks_of(entries: Sequence[Json], ties_first: bool) -> dict[str, in
         members = [entry for entry in entries if entry.get("division") == division]
         ranks |= zip((entry["player"] for entry in members), ranks_of(members, ties_first))
     return ranks
+
+
+def allowed_ranks(board: Json, player: str, ties_first: bool) -> range:
+    """The ranks that a player's page may show for a complete board. An unlisted player follows all listed ones, except
+    that shared ties may give them the rank of the last."""
+    entries = board["entries"]
+    for entry in entries:
+        if entry["player"] == player:
+            return range(entry["rank"], entry["rank"] + 1)
+    best = entries[-1]["rank"] if entries and not ties_first else len(entries) + 1
+    return range(best, board["players"] + 1)

@@ -17,7 +17,7 @@ from judge.evidence import Action, Evidence, Json, may_be_judged_late
 from judge.findings import Findings
 from judge.hand import LATE_US, REPAIR_STAMPS, Correction, Hand
 from judge.operations import differences, showing
-from judge.ranks import division_ranks_of, ranks_of, stamp_of
+from judge.ranks import allowed_ranks, division_ranks_of, ranks_of, stamp_of
 from judge.rules import (UPLOAD, Claim, Player, Ruling, View, brings, bucket_units, is_upload_expired, judge,
                          place_reached, repair, why_too_late, write_down)
 from judge.timeline import Stamp
@@ -62,6 +62,7 @@ class Replay:
             if not one.is_replaced:
                 self.enter(one.hlc, one)
         self.division_ranks: dict[int, dict[str, int]] = {}  # by epoch and player, of complete boards
+        self.ranked: dict[int, Json] = {}  # those boards, by epoch
         self.first = min(self.epochs, default=0)
         self.last = max(self.epochs, default=0)
         # Players of whom no more can be said: one wrong answer is told once, not for ever after, and
@@ -396,6 +397,7 @@ class Replay:
         if board["players"] != count:
             self.findings.add("exact", f"the board of epoch {epoch} counts {board['players']} players, "
                               f"not {count}", at=[self.evidence.page_of(board)])
+        self.ranked[epoch] = board
         order = sorted(board["entries"], key=self.position_of)
         in_division = self.division_ranks[epoch] = division_ranks_of(order, self.hunt.ties_first)
         for at, (entry, rank) in enumerate(zip(order, ranks_of(order, self.hunt.ties_first))):
@@ -482,6 +484,17 @@ class Replay:
         self.hand.check_division(player.id, page.get("division", ""), 1 << 62, read)
         if read and player.id not in self.wrong:
             self.times(player, page, read)
+            self.own_rank(player, page, read)
+
+    def own_rank(self, player: Player, page: Json, read: Json) -> None:
+        """An erased player may be on the board under another id, so their rank is not checked."""
+        board = self.ranked.get(int(page.get("rank_epoch", -1)))
+        if board is None or "rank" not in page or player.id in self.hand.erased:
+            return
+        if page["rank"] not in (allowed := allowed_ranks(board, player.id, self.hunt.ties_first)):
+            self.findings.add("exact", f"player {player.id[:8]} has a rank that disagrees with the board",
+                              told=page["rank"], best=allowed.start, worst=allowed.stop - 1,
+                              at=[showing(read, f"rank {page['rank']}"), self.evidence.page_of(board)])
 
     def times(self, player: Player, page: Json, read: Json) -> None:
         """The player's `timer` and `division_rank`. The time may run out during the request."""

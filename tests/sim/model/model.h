@@ -324,14 +324,10 @@ bool model_same_entry(const struct model_board_entry *expected, const struct glo
  * the player. */
 bool model_score_at(const struct model *model, uint32_t at, uint64_t epoch, int64_t *ret_score);
 
-/* Returns 1 + the number of players with a higher score or, if ties go to the first to reach a
- * score, the player's position, which equal times share. Returns 0 if the player had no record yet
- * or was banned. */
+/* Returns 1 + the number of players with a higher score. If ties go to the first to reach a score,
+ * the listed players with the same score count too: for a listed player those who were first, and
+ * for any other all of them. Returns 0 if the player had no record yet or was banned. */
 uint64_t model_rank(const struct model *model, uint16_t hunt, uint64_t epoch,
                     const struct player_id *player);
-
-/* Returns 1 + the number of players with a higher score. */
-uint64_t model_rank_of_score(const struct model *model, uint16_t hunt, uint64_t epoch,
-                             int64_t score);
 
 #endif

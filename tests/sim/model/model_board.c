@@ -243,46 +243,34 @@ uint32_t model_division_rank(const struct model *model, uint16_t hunt, uint64_t 
     return rank;
 }
 
-uint64_t model_rank_of_score(const struct model *model, uint16_t hunt, uint64_t epoch,
-                             int64_t score)
-{
-    uint64_t above = 0;
-    for (uint32_t i = 0; i < model->record_count; i++) {
-        const struct score_state *state = score_state_at(&model->records[i], epoch);
-        above += model->records[i].hunt == hunt && state != NULL && state->score > score;
-    }
-    return above + 1;
-}
-
 uint64_t model_rank(const struct model *model, uint16_t hunt, uint64_t epoch,
                     const struct player_id *player)
 {
     const struct record *record = model_record_find(model, hunt, player);
-    const struct score_state *then = record != NULL ? score_state_at(record, epoch) : NULL;
     /* The id may have belonged to another player at that time, who has since been erased. */
-    if (then == NULL)
+    if (record == NULL || score_state_at(record, epoch) == NULL)
         return 0;
-    /* That board lists the player under their former id, which cannot be linked to them. */
-    if (epoch < record->erased_in)
-        return model_rank_of_score(model, hunt, epoch, then->score);
-    uint32_t count;
+    /* That board has an erased player under their former id, which cannot be linked to them. */
+    const bool unlinked = epoch < record->erased_in;
+    const bool shares_ties = !first_is_ahead(model, hunt, epoch);
+    uint32_t count, own = 0;
     struct model_board_entry *all = board_entries(model, hunt, epoch, &count);
-    const struct model_board_entry *own = NULL;
-    for (uint32_t i = 0; i < count && own == NULL; i++)
-        if (memcmp(all[i].player.bytes, player->bytes, sizeof player->bytes) == 0)
-            own = &all[i];
-
-    uint64_t rank = 0;
-    if (own != NULL) {
-        uint64_t position = 1, ahead = 0;
-        for (uint32_t i = 0; i < count; i++) {
-            position += board_order(&all[i], own) < 0;
-            ahead += is_ahead(&all[i], own, false);
-        }
-        const bool by_position =
-            first_is_ahead(model, hunt, epoch) && own->score > 0 && position <= BOARD_TOP;
-        rank = by_position ? ahead + 1 : model_rank_of_score(model, hunt, epoch, own->score);
+    qsort(all, count, sizeof *all, board_order);
+    while (!player_id_equal(&all[own].player, unlinked ? &record->former : player)) {
+        own++;
+        CHECK(own < count);
     }
+    const bool listed = own < BOARD_TOP && !unlinked;
+    uint64_t rank = 1;
+    for (uint32_t i = 0; i < count; i++) {
+        if (all[i].score > all[own].score)
+            rank++;
+        else if (all[i].score == all[own].score && all[i].score > 0 && !shares_ties)
+            rank += listed ? is_ahead(&all[i], &all[own], false) : i < BOARD_TOP;
+    }
+    uint64_t reached = 0;
+    for (uint32_t i = 0; i < count; i++)
+        reached += all[i].score >= all[own].score;
     free(all);
-    return rank;
+    return rank < reached ? rank : reached;
 }

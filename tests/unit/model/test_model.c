@@ -806,11 +806,10 @@ TEST(shared_ties_share_their_rank)
     assert_int_equal(board->entries[1].rank, 2);
     assert_int_equal(board->entries[2].rank, 2);
     assert_int_equal(model_rank(game->model, HUNT, 2, &ANN), 2);
-    assert_int_equal(model_rank_of_score(game->model, HUNT, 2, 99), 4);
     free(board);
 }
 
-TEST(below_the_top_thousand_ties_share)
+TEST(unlisted_players_share_the_rank_after_the_listed_ones)
 {
     struct game *game = *state;
     put(game, "one", 0, 0);
@@ -823,7 +822,7 @@ TEST(below_the_top_thousand_ties_share)
                            below = {{7, 1001 >> 8, 1001 & 0xff}};
 
     assert_int_equal(model_rank(game->model, HUNT, 0, &last_listed), 1000);
-    assert_int_equal(model_rank(game->model, HUNT, 0, &below), 1);
+    assert_int_equal(model_rank(game->model, HUNT, 0, &below), 1001);
 }
 
 TEST_WITH(the_comparison_names_what_differs, NULL, NULL)

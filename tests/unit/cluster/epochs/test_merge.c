@@ -9,6 +9,8 @@
 
 #define HUNT 8
 
+static const struct player_id STRANGER = {{2}};
+
 /* A cluster's players of one hunt. */
 struct world {
     uint32_t ranges, count;
@@ -155,9 +157,10 @@ static void assert_ranks_match_model(const struct global_board *board, struct wo
         const struct board_entry *player = &world->players[i];
         const bool listed = i < BOARD_TOP && player->score > 0;
         const uint64_t shared = naive_rank(world, player->score);
-        const uint64_t rank = listed && world->ties == TIES_FIRST ? i + UINT64_C(1) : shared;
+        uint64_t rank = shared;
+        if (world->ties == TIES_FIRST && player->score > 0 && shared <= BOARD_TOP)
+            rank = listed ? i + UINT64_C(1) : BOARD_TOP + 1;
         assert_int_equal(global_board_rank(board, HUNT, player->score, &player->player), rank);
-        assert_int_equal(global_board_rank(board, HUNT, player->score, NULL), shared);
         assert_int_equal(global_hunt_entry(hunt, &player->player) != NULL, listed);
         if (!listed)
             continue;
@@ -165,9 +168,9 @@ static void assert_ranks_match_model(const struct global_board *board, struct wo
         assert_int_equal(board_entry_compare(&hunt->entries[i].entry, player), 0);
         assert_int_equal(hunt->entries[i].rank, rank);
     }
-    assert_int_equal(global_board_rank(board, HUNT, INT64_MAX, NULL), 1);
-    assert_int_equal(global_board_rank(board, HUNT, -1, NULL), world->count + UINT64_C(1));
-    assert_int_equal(global_board_rank(board, HUNT + 1, 0, NULL), 0);
+    assert_int_equal(global_board_rank(board, HUNT, INT64_MAX, &STRANGER), 1);
+    assert_int_equal(global_board_rank(board, HUNT, -1, &STRANGER), world->count + UINT64_C(1));
+    assert_int_equal(global_board_rank(board, HUNT + 1, 0, &STRANGER), 0);
 }
 
 static void shuffle(uint32_t *list, uint32_t count, struct rng *rng)
@@ -226,6 +229,40 @@ TEST(ranks_match_the_model_in_any_arrival_order)
             check_world(7, players[i], scores[j], TIES_SHARED);
         }
     }
+}
+
+/* Returns the rank of an id that the board does not list, among finishers with equal scores. */
+static uint64_t unlisted_rank_among(uint32_t finishers, enum ties ties)
+{
+    struct rng rng;
+    rng_init(&rng, finishers);
+    struct world world = {.ranges = 4, .ties = ties};
+    world_init(&world, &rng, finishers, 0);
+    for (uint32_t i = 0; i < finishers; i++) {
+        world.players[i].score = 100;
+        world.players[i].hlc = 3600 + i;
+    }
+    struct merge *merge = merge_in_random_order(&world, &rng);
+    struct global_board *board = board_of(merge, 10);
+    const uint64_t rank = global_board_rank(board, HUNT, 100, &STRANGER);
+    global_board_release(board);
+    merge_free(merge);
+    free(world.players);
+    return rank;
+}
+
+TEST(an_unlisted_player_ranks_after_the_listed_ones_unless_ties_are_shared)
+{
+    assert_int_equal(unlisted_rank_among(BOARD_TOP + 1, TIES_FIRST), BOARD_TOP + 1);
+    assert_int_equal(unlisted_rank_among(BOARD_TOP + 10, TIES_FIRST), BOARD_TOP + 1);
+    assert_int_equal(unlisted_rank_among(BOARD_TOP + 10, TIES_SHARED), 1);
+}
+
+TEST(a_player_who_is_listed_under_a_former_id_ranks_last_among_equal_scores)
+{
+    assert_int_equal(unlisted_rank_among(1, TIES_FIRST), 1);
+    assert_int_equal(unlisted_rank_among(3, TIES_FIRST), 3);
+    assert_int_equal(unlisted_rank_among(BOARD_TOP, TIES_FIRST), BOARD_TOP);
 }
 
 TEST(a_thousand_ranges_merge_as_one)

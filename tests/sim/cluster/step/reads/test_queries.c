@@ -176,6 +176,71 @@ static void assert_around_is_right(const struct global_board *board, const struc
     assert_true(includes_player);
 }
 
+/* ---- Ranks below the top list. */
+
+static struct player_id numbered(uint32_t number)
+{
+    return (struct player_id){.bytes = {9, (uint8_t)number, (uint8_t)(number >> 8)}};
+}
+
+/* Returns the rank on the player's page, as of the stamp `before` if it is not 0. */
+static uint64_t rank_on_page(uint32_t number, uint64_t before)
+{
+    sim->answered = NULL;
+    sim_query(sim, 0,
+              &(struct query){.kind = QUERY_PLAYER,
+                              .request_id = ++play.request_id,
+                              .hunt = PLAY_HUNT,
+                              .player = numbered(number),
+                              .before = before});
+    assert_int_equal(sim->answer_request_id, play.request_id);
+    return sim->answer.player.rank;
+}
+
+TEST(the_last_to_reach_a_score_rank_after_the_top_list_in_every_view)
+{
+    sim_init_empty(sim, 1, 2, EPOCH_MS);
+    sim->settings.players_max = 2 * BOARD_TOP;
+    sim_found(sim, 1);
+    play_begin(&play, play_hunt(2));
+    for (uint32_t number = 0; number < BOARD_TOP + 2; number++) {
+        const struct action claim = {.kind = ACTION_CLAIM,
+                                     .seq = 1,
+                                     .player = numbered(number),
+                                     .time_ms = (int64_t)(SIM_START_US / 1000),
+                                     .x = 100 * PLAY_OWN};
+        sim_send(sim, 0, ++play.request_id, &claim, 1);
+        sim_run(sim, 1);
+    }
+    const uint64_t frozen_from = sim_epoch(sim) + 4;
+    struct definition *freezing = play_hunt(2);
+    freezing->has_frozen_at = true;
+    freezing->frozen_at_ms = (int64_t)(frozen_from * EPOCH_MS);
+    play_define(&play, freezing);
+    play_run_to_epoch(&play, frozen_from + 2);
+
+    scatter_client_begin(sim);
+    (void)run_query(
+        0, &(struct query){
+               .kind = QUERY_AROUND, .hunt = PLAY_HUNT, .player = numbered(BOARD_TOP), .limit = 3});
+    const uint64_t ranks[] = {BOARD_TOP, BOARD_TOP + 1, BOARD_TOP + 1};
+    for (uint32_t i = 0; i < 3; i++)
+        assert_int_equal(last_reply.entries[i].rank, ranks[i]);
+    const struct board_entry listed = last_reply.entries[0].entry;
+    (void)run_query(0, &(struct query){.kind = QUERY_PLAYERS,
+                                       .hunt = PLAY_HUNT,
+                                       .limit = 3,
+                                       .beyond = {listed.hlc - 1, RANGES_MAX}});
+    assert_int_equal(last_reply.reply.list.count, 3);
+    for (uint32_t i = 0; i < 3; i++) {
+        assert_int_equal(last_reply.lines[i].rank, ranks[i]);
+        assert_int_equal(rank_on_page(BOARD_TOP - 1 + i, 0), ranks[i]);
+        assert_int_equal(rank_on_page(BOARD_TOP - 1 + i, epoch_start(frozen_from, EPOCH_MS)),
+                         ranks[i]);
+    }
+    play_fini(&play);
+}
+
 /* ---- Awards. */
 
 /* Two of each range, and more than are needed. */
