@@ -28,17 +28,17 @@ enum query_kind {
     QUERY_AROUND,        /* a player's neighbours on the board */
     QUERY_PLAYERS,       /* the players, in order of first action */
     QUERY_FINDERS,       /* the claims on a treasure, in the published order */
-    QUERY_WRONG_ANSWERS, /* the stored wrong answers, likewise; from LEVEL_QUESTIONS */
+    QUERY_WRONG_ANSWERS, /* the stored wrong answers, likewise */
     QUERY_EVENTS,        /* a hunt's events after a cursor */
     QUERY_USAGE,         /* what each hunt uses; `hunt` is HUNTS_MAX and `limit` is 1 */
-    QUERY_PHOTOS, /* a list of photos; from LEVEL_PHOTOS. `hunt` may be HUNTS_MAX: of all hunts */
+    QUERY_PHOTOS,        /* a list of photos. `hunt` may be HUNTS_MAX: of all hunts */
 };
 
 #define QUERY_LIMIT_MAX 1000
 
 /* The order of a list of players. The values are sent between nodes. */
 enum players_order {
-    PLAYERS_PLAIN = 0, /* as JOINED, but without the counts, for clusters below LEVEL_FAIR_PLAY */
+    PLAYERS_PLAIN = 0, /* as JOINED, but without the counts */
     PLAYERS_JOINED = 1,
     PLAYERS_MISSES = 2, /* this and the next: the highest count first; one page only */
     PLAYERS_WRONG_CODES = 3,
@@ -82,15 +82,14 @@ struct query {
      * uses the board of `epoch` while it is retained, and otherwise the newest. */
     struct list_position beyond;
     uint16_t treasure;        /* FINDERS */
-    bool sold_out;            /* FINDERS, from LEVEL_GIFTS: the sold-out claims instead */
+    bool sold_out;            /* FINDERS: the sold-out claims instead */
     enum players_order order; /* PLAYERS */
     bool current;    /* PLAYERS: who plays now, not as of a board; without scores or finds */
     bool one_player; /* WRONG_ANSWERS, PHOTOS: only those of `player` */
-    bool late;       /* WRONG_ANSWERS, from LEVEL_LATE_ANSWERS: the late ones instead */
+    bool late;       /* WRONG_ANSWERS: the late ones instead */
 
     /* PLAYER, RECEIPT: read a frozen hunt as of this stamp, the start of an epoch; 0 reads the
-     * current state. EVENTS: return only earlier events. AWARDS, from LEVEL_FROZEN_FIXED on: report
-     * only earlier voids. */
+     * current state. EVENTS: return only earlier events. AWARDS: report only earlier voids. */
     uint64_t before;
 
     /* EVENTS: the events after `cursor` whose type is in the bit mask `types`. With `newest`, the
@@ -173,8 +172,8 @@ struct awards_answer {
 struct around_entry {
     struct board_entry entry;
     uint64_t rank;           /* 0: not on the board */
-    struct player_name name; /* "": none. Below LEVEL_AROUND_NAMES, from the board's top list */
-    struct name division;    /* this and its rank are from that list only */
+    struct player_name name; /* the current one; "": none */
+    struct name division;    /* this and its rank are from the board's top list only */
     uint32_t division_rank;
 };
 
@@ -198,20 +197,20 @@ struct list_line {
     /* PLAYERS. */
     int64_t score;
     uint64_t rank;
-    bool banned;               /* since the board was made */
-    bool erased;               /* from LEVEL_GRANTS */
+    bool banned; /* since the board was made */
+    bool erased;
     bool own_name;             /* the player chose the name */
     uint16_t found, won;       /* numbers of treasures */
     const uint16_t *treasures; /* those found, then those won */
     bool counted;              /* the order is not PLAYERS_PLAIN, and these three are set: */
     uint64_t joined;           /* the stamp of the first action */
     uint32_t misses, wrong_codes;
-    uint32_t seen_s;           /* from LEVEL_SEEN: as in engine_note_seen(); 0: never */
-    uint16_t generation;       /* from LEVEL_TEAM_CODES: of the player's token; 0: none */
+    uint32_t seen_s;           /* as in engine_note_seen(); 0: never */
+    uint16_t generation;       /* of the player's token; 0: none */
     struct name division;      /* the current one; "": none */
     uint32_t division_rank;    /* on the board; 0: none */
     struct engine_timer timer; /* the current one */
-    /* FINDERS. From LEVEL_AS_OF they also have `as_of`, and the current `banned` and `erased`. */
+    /* FINDERS, which also have the current `banned` and `erased`. */
     uint64_t as_of;
     uint32_t seq;
     uint32_t points; /* awarded or potential */
@@ -250,9 +249,7 @@ struct list_answer {
  *
  * A consumer passes `cursor` to its next query: at once if `more` is set, otherwise when there may
  * be new events. Each event is then delivered once, in its range's log order. A cursor is valid on
- * any node.
- *
- * Requires LEVEL_EVENTS; below it the status is UNSUPPORTED. */
+ * any node. */
 struct events_answer {
     const struct hunt_event *list; /* up to `limit`; may be short or empty despite `more` */
     uint32_t count;
@@ -266,13 +263,12 @@ struct events_answer {
 /* What one hunt uses. All but `throttled` are sums over the ranges. */
 struct hunt_usage {
     uint64_t players, finds, corrections;
-    uint64_t throttled;        /* cluster_throttled_changes() at the system group's leader */
-    uint64_t attempts;         /* from LEVEL_ATTEMPT_LIMITS on */
-    struct photo_usage photos; /* from LEVEL_PHOTOS on */
+    uint64_t throttled; /* cluster_throttled_changes() at the system group's leader */
+    uint64_t attempts;
+    struct photo_usage photos;
 };
 
-/* The usage of all hunts, summed over the ranges that responded in time. Requires LEVEL_USAGE;
- * below it the status is UNSUPPORTED. */
+/* The usage of all hunts, summed over the ranges that responded in time. */
 struct usage_answer {
     const struct hunt_usage *hunts; /* HUNTS_MAX, by number */
     bool has_throttled;             /* the system group's leader responded */

@@ -24,10 +24,10 @@ enum scatter_kind {
     SCATTER_AROUND = 4,        /* the neighbours of that entry */
     SCATTER_PLAYERS = 5,       /* the list of players */
     SCATTER_FINDERS = 6,       /* the claims on a treasure */
-    SCATTER_EVENTS = 7,        /* what has happened since; from LEVEL_EVENTS on */
-    SCATTER_USAGE = 8,         /* what each hunt uses; from LEVEL_USAGE on */
-    SCATTER_WRONG_ANSWERS = 9, /* from LEVEL_QUESTIONS on */
-    SCATTER_PHOTOS = 10,       /* from LEVEL_PHOTOS on */
+    SCATTER_EVENTS = 7,        /* what has happened since */
+    SCATTER_USAGE = 8,         /* what each hunt uses */
+    SCATTER_WRONG_ANSWERS = 9, /* the stored wrong answers */
+    SCATTER_PHOTOS = 10,       /* the list of photos */
 };
 
 /* Returns true if the response is a list of rows in stamp order. */
@@ -92,7 +92,7 @@ struct neighbour {
     struct board_entry entry;
     bool counted;            /* the player is on that board */
     int64_t score;           /* if counted */
-    struct player_name name; /* the current name, from LEVEL_AROUND_NAMES on; "": none */
+    struct player_name name; /* the current name; "": none */
 };
 
 /* The combined response of those requested ranges that the responder can serve. */
@@ -116,9 +116,9 @@ struct query_reply_message {
     uint32_t line_count;
     const struct list_line *lines;
     struct list_position through; /* LIST_END: the list is complete */
-    bool final;                   /* PLAYERS: only nodes of release 0.4.0 and earlier read it */
-    bool full;        /* WRONG_ANSWERS, from LEVEL_ATTEMPT_LIMITS on: as in list_answer */
-    uint64_t applied; /* PHOTOS: likewise */
+    bool final;                   /* PLAYERS: the requester's board lacks no correction */
+    bool full;                    /* WRONG_ANSWERS: as in list_answer */
+    uint64_t applied;             /* PHOTOS: likewise */
     /* EVENTS: in (hlc, range) order, with the cursor that each range has reached. */
     uint32_t event_count;
     const struct hunt_event *events;
@@ -128,8 +128,6 @@ struct query_reply_message {
     uint32_t usage_count;
     const struct hunt_usage *usage;
     bool has_throttled; /* the responder leads the system group */
-    bool has_attempts;  /* from LEVEL_ATTEMPT_LIMITS on */
-    bool has_photos;    /* from LEVEL_PHOTOS on */
 };
 
 #endif

@@ -13,10 +13,10 @@
 
 /* Added to an event's type. Only a query with HUNT_EVENTS_MARK_BANNED gets it. */
 #define TYPE_BANNED 128
-/* The next two bits are `how`, which is 0 below LEVEL_QUESTIONS. */
+/* The next two bits are `how`. */
 #define HOW_SHIFT 5
-/* From level 14, the bit below them says that a correction's reason is shown, or that a find ends
- * with u32 elapsed seconds. */
+/* The bit below them says that a correction's reason is shown, or that a find ends with u32
+ * elapsed seconds. */
 #define TYPE_MARKED 16
 static_assert(HUNT_EVENT_TYPES <= TYPE_MARKED && HOW_COUNT == 4, "they share a byte");
 

@@ -2,15 +2,14 @@
  * excludes; peer_query_fields.c describes the ranges and the entry.
  *
  *  u64 number, u8 kind, the ranges, u16 hunt, u32 limit, then
- *    AWARDS: u16 treasure, u32 rank, u64 first excluded epoch; from LEVEL_FROZEN_FIXED on,
- *            optionally the cutoff for voids, above 0
+ *    AWARDS: u16 treasure, u32 rank, u64 first excluded epoch; optionally the cutoff for voids,
+ *            above 0
  *    BOARD_ENTRY: 16 bytes player, the cutoff
  *    AROUND: the entry, the cutoff
  *    the lists: u64 stamp and u32 range to resume after, the cutoff, u16 treasure;
- *            PLAYERS, from LEVEL_TEAM_CODES: the cutoff 0 lists the current players;
- *            PLAYERS, from LEVEL_FAIR_PLAY: optionally u8 order, never 0;
- *            FINDERS, from LEVEL_GIFTS: optionally u8 1, for the sold-out claims;
- *            WRONG_ANSWERS: optionally 16 bytes player; from LEVEL_LATE_ANSWERS, optionally u8 1
+ *            PLAYERS: optionally u8 order, never 0; the cutoff 0 lists the current players;
+ *            FINDERS: optionally u8 1, for the sold-out claims;
+ *            WRONG_ANSWERS: optionally 16 bytes player; optionally u8 1, for the late ones;
  *            PHOTOS: u8 whether of every hunt; optionally 16 bytes player
  *    EVENTS: the cutoff, then see peer_events.h */
 #include "proto/peer_query.h"

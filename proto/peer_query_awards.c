@@ -2,8 +2,8 @@
  *
  *    u32 treasures, each: u16 number, u32 supply, u32 awarded
  *    u32 winners, each: u16 treasure, u32 rank, 16 bytes player, u32 seq, u32 uncertainty, u64 hlc,
- *      u64 log index, u64 epoch, u32 range, u8 flags (1 voided, 2 banned, 4 from LEVEL_PROOFS: a
- *      tag), u8 length and name, 16 bytes tag, if any */
+ *      u64 log index, u64 epoch, u32 range, u8 flags (1 voided, 2 banned, 4 a tag), u8 length
+ *      and name, 16 bytes tag, if any */
 #include "cluster/base/check.h"
 #include "cluster/values/effects.h"
 #include "proto/peer_query_internal.h"

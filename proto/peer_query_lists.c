@@ -1,15 +1,15 @@
 /* proto/peer_query_lists.c -- Encoding of the body of a list reply.
  *
- *    u64 stamp and u32 range up to which the list is complete, u8 flags (1 final, 2 from
- *    LEVEL_ATTEMPT_LIMITS: full), for PHOTOS u64 lowest applied stamp,
+ *    u64 stamp and u32 range up to which the list is complete, u8 flags (1 final, 2 full), for
+ *    PHOTOS u64 lowest applied stamp,
  *    u32 rows, each: u64 stamp, u32 range, 16 bytes player, u8 length and name, then
- *      PLAYERS: i64 score, u8 flags (1 banned, 2 if the query has an order; from level 12: 4 own
- *               name, 8 erased), u16 found, u16 won, u16 for each of those; with flag 2:
- *               u64 joined, u32 misses, u32 wrong codes. From level 13, flag 16 adds u32 seen,
- *               and flag 32 u16 generation, both above 0. From level 14, flag 64 adds u8 length and
- *               the division, and flag 128 the timer (timer_result_encode), u32 lag, u8 cut off
- *      FINDERS: u32 seq, u32 points, u8 outcome, u8 voided plus twice `how`, u64 log index. From
- *        LEVEL_AS_OF the byte also has 32: banned, 64: erased, and 128: u64 as_of follows
+ *      PLAYERS: i64 score, u8 flags (1 banned, 2 if the query has an order, 4 own name, 8 erased),
+ *               u16 found, u16 won, u16 for each of those; with flag 2: u64 joined, u32 misses,
+ *               u32 wrong codes. Flag 16 adds u32 seen, and flag 32 u16 generation, both above 0.
+ *               Flag 64 adds u8 length and the division, and flag 128 the timer
+ *               (timer_result_encode), u32 lag, u8 cut off
+ *      FINDERS: u32 seq, u32 points, u8 outcome, u8 flags (1 voided, twice `how`, 32 banned,
+ *               64 erased), u64 log index; with flag 128: u64 as_of
  *      WRONG_ANSWERS: u16 treasure, the text (answer_text_encode)
  *      PHOTOS: u16 treasure, u32 seq, u8 banned, u16 days, u64 instance,
  *              the photo (photo_encode) */

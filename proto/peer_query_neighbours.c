@@ -1,7 +1,7 @@
 /* proto/peer_query_neighbours.c -- Encoding of the neighbours in BOARD_ENTRY and AROUND replies.
  *
- * A neighbour: a board entry (peer_query_fields.c), u8 flags (1 counted, 2 from LEVEL_AROUND_NAMES:
- * named), i64 score, u8 length and name, if any. */
+ * A neighbour: a board entry (peer_query_fields.c), u8 flags (1 counted, 2 named), i64 score,
+ * u8 length and name, if any. */
 #include <string.h>
 
 #include "cluster/base/check.h"

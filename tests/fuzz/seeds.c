@@ -576,7 +576,7 @@ static void write_peer_rest(void)
         {.kind = MESSAGE_LEARNED, .learned = {.range = 1, .version = 2, .promise = 3}},
         {.kind = MESSAGE_QUOTA_REQUEST,
          .quota_request = {.range = 1,
-                           .kind = QUOTA_RELEASED,
+                           .kind = QUOTA_COUNTED,
                            .counts = {.used = 3, .released = 2}}},
         {.kind = MESSAGE_PAUSED, .paused = {.range = 1, .number = 2}},
         {.kind = MESSAGE_SUMMARY, .summary = {.whole = true, .data = some, .bytes = 10}},
@@ -656,7 +656,6 @@ static void write_peer_queries(void)
         .above = neighbours,
         .below_count = 2,
         .below = neighbours,
-        .has_photos = true,
         .usage_count = 1,
         .usage = &(struct hunt_usage){.players = 1},
     };

@@ -164,19 +164,15 @@ static struct around_entry rank_one(const struct scatter *scatter,
     return entry;
 }
 
-/* The ranges report no divisions, and below LEVEL_AROUND_NAMES no names, but the board has those of
- * its top list. */
-static void label_from_board(const struct scatter *scatter, struct around_entry *entry, bool names)
+/* The ranges report no divisions, but the board has those of its top list. */
+static void add_division(const struct scatter *scatter, struct around_entry *entry)
 {
     const struct global_hunt *played = global_board_hunt(scatter->view.board, scatter->query.hunt);
     const struct global_entry *listed =
         played != NULL ? global_hunt_entry(played, &entry->entry.player) : NULL;
     if (listed == NULL)
         return;
-    const char *name = global_entry_name(played, listed);
     const char *division = global_entry_division(played, listed);
-    if (names && name != NULL)
-        memcpy(entry->name.text, name, strlen(name) + 1);
     if (division != NULL)
         memcpy(entry->division.text, division, strlen(division) + 1);
     entry->division_rank = listed->division_rank;
@@ -207,7 +203,7 @@ static void list_around(struct cluster *cluster, struct scatter *scatter,
         list[around->count++] = rank_one(scatter, &lower[i]);
     CHECK(around->count <= limit);
     for (uint32_t i = 0; i < around->count; i++)
-        label_from_board(scatter, &list[i], cluster_level(cluster) < LEVEL_AROUND_NAMES);
+        add_division(scatter, &list[i]);
     around->entries = list;
 }
 

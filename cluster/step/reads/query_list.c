@@ -200,7 +200,6 @@ static void read_players(struct cluster *cluster, const struct query_message *re
                          struct lines *lines)
 {
     struct engine_holder *holder = arena_alloc(&cluster->arena, sizeof *holder);
-    const uint32_t level = cluster_level(cluster); /* older peers reject newer members */
     uint32_t used = 0;
     size_t extra_bytes = 0;
     for (uint32_t i = 0; i < lines->count; i++) {
@@ -217,7 +216,7 @@ static void read_players(struct cluster *cluster, const struct query_message *re
             .name = holder->name,
             .score = holder->score,
             .banned = holder->banned,
-            .erased = level >= LEVEL_GRANTS && holder->erased,
+            .erased = holder->erased,
             .own_name = holder->own_name,
             .found = holder->found,
             .won = holder->won,
@@ -226,8 +225,8 @@ static void read_players(struct cluster *cluster, const struct query_message *re
             .joined = holder->joined,
             .misses = holder->misses,
             .wrong_codes = holder->wrong_codes,
-            .seen_s = level >= LEVEL_SEEN ? holder->seen_s : 0,
-            .generation = level >= LEVEL_TEAM_CODES ? holder->generation : 0,
+            .seen_s = holder->seen_s,
+            .generation = holder->generation,
             .division = engine_division_at(engine, line->seq),
             .timer = engine_timer_at(engine, line->seq, &now),
         };
@@ -241,7 +240,6 @@ static void read_players(struct cluster *cluster, const struct query_message *re
 
 static void read_finders(const struct cluster *cluster, bool sold_out, struct lines *lines)
 {
-    const bool marks_players = cluster_level(cluster) >= LEVEL_AS_OF; /* older peers reject it */
     for (uint32_t i = 0; i < lines->count; i++) {
         struct list_line *line = &lines->list[i];
         struct engine_finder finder;
@@ -259,8 +257,8 @@ static void read_finders(const struct cluster *cluster, bool sold_out, struct li
         line->voided = finder.voided;
         line->log_index = finder.log_index;
         line->as_of = finder.as_of;
-        line->banned = marks_players && finder.banned;
-        line->erased = marks_players && finder.erased;
+        line->banned = finder.banned;
+        line->erased = finder.erased;
     }
 }
 
@@ -316,8 +314,7 @@ static bool has_stopped_keeping(const struct cluster *cluster, uint16_t hunt, st
 }
 
 /* A final board can lack a correction that has been acknowledged since, and the list then is not
- * final. A node of an earlier release takes the whole flag from the responses, not from its board,
- * so below LEVEL_ENDED_LISTS the board is checked here. */
+ * final. */
 static bool may_be_final(const struct cluster *cluster, const struct query_message *request,
                          struct range_set left)
 {
@@ -325,13 +322,7 @@ static bool may_be_final(const struct cluster *cluster, const struct query_messa
         if (!engine_counts_all(engine_of(cluster, range), request->hunt, request->before))
             return false;
     }
-    if (cluster_level(cluster) >= LEVEL_ENDED_LISTS)
-        return true;
-    const uint64_t next = epoch_of(request->before, cluster_settings(cluster)->epoch_ms);
-    struct global_board *board = next > 0 ? cluster_board(cluster, next - 1) : NULL;
-    const bool final = board != NULL && cluster_board_final(cluster, board, request->hunt);
-    global_board_release(board);
-    return final;
+    return true;
 }
 
 void query_list_read(struct cluster *cluster, const struct query_message *request,
@@ -356,6 +347,5 @@ void query_list_read(struct cluster *cluster, const struct query_message *reques
     response->final =
         request->kind == SCATTER_PLAYERS && may_be_final(cluster, request, response->ranges);
     response->full = request->kind == SCATTER_WRONG_ANSWERS &&
-                     cluster_level(cluster) >= LEVEL_ATTEMPT_LIMITS &&
                      has_stopped_keeping(cluster, request->hunt, response->ranges);
 }

@@ -10,19 +10,6 @@
 #include "cluster/step/reads/query_usage.h"
 #include "cluster/step/state.h"
 
-bool query_may_serve(const struct cluster *cluster, uint32_t range)
-{
-    if (!cluster_range_readable(cluster, range))
-        return false;
-    /* A leaderless range serves stale reads. */
-    if (cluster_behind_since_ms(cluster, range) != 0)
-        return true;
-    if (cluster_level(cluster) >= LEVEL_SCATTER)
-        return cluster_serves(cluster, range);
-    /* A follower in contact with its leader is at most a heartbeat behind, so it may serve. */
-    return cluster_range_leader(cluster, range) != 0;
-}
-
 /* A request, and the ranges that serve it. */
 struct query_reading {
     struct cluster *cluster;
@@ -173,8 +160,7 @@ static void look_up_neighbour(const struct query_reading *reading, struct neighb
     const struct player_id *player = &neighbour->entry.player;
     neighbour->counted = engine_known_before(engine, request->hunt, player, request->before);
     neighbour->score = engine_score_before(engine, request->hunt, player, request->before);
-    if (cluster_level(reading->cluster) >= LEVEL_AROUND_NAMES)
-        (void)engine_name(engine, request->hunt, player, &neighbour->name);
+    (void)engine_name(engine, request->hunt, player, &neighbour->name);
 }
 
 static void read_board_entry(const struct query_reading *reading,
@@ -240,8 +226,8 @@ static void read_around(const struct query_reading *reading, struct query_reply_
 /* --- Dispatch --------------------------------------------------------------------------------- */
 
 /* Returns false if the range lags behind the request: a partitioned former leader may lack a
- * settlement or the end of the board's epoch. Below LEVEL_SCATTER or without a leader no other node
- * could serve it, so a replica responds with what it has. */
+ * settlement or the end of the board's epoch. Without a leader no other node could serve it, so a
+ * replica responds with what it has. */
 static bool is_caught_up(const struct cluster *cluster, const struct query_message *request,
                          uint32_t range)
 {
@@ -259,8 +245,7 @@ static bool is_caught_up(const struct cluster *cluster, const struct query_messa
     case SCATTER_WRONG_ANSWERS:
     case SCATTER_PHOTOS:
     case SCATTER_EVENTS:
-        return cluster_level(cluster) < LEVEL_SCATTER ||
-               cluster_behind_since_ms(cluster, range) != 0 ||
+        return cluster_behind_since_ms(cluster, range) != 0 ||
                epoch_start(range_state_open_epoch(state), cluster_settings(cluster)->epoch_ms) >=
                    request->before;
     }
@@ -275,13 +260,16 @@ static bool is_of_ended_hunt(const struct range_replica *local, const struct que
            !request->every_hunt && range_state_hunt_ended(local->state, request->hunt);
 }
 
-/* A follower too can serve events, because the response says how far it has applied. */
+/* A follower serves stale reads of a leaderless range, and always events, because their response
+ * says how far it has applied. */
 static bool can_serve(const struct cluster *cluster, const struct query_message *request,
                       uint32_t range)
 {
     const struct range_replica *local = cluster_range_replica(cluster, range);
-    const bool reads = request->kind == SCATTER_EVENTS ? cluster_range_readable(cluster, range)
-                                                       : query_may_serve(cluster, range);
+    const bool reads =
+        cluster_range_readable(cluster, range) &&
+        (request->kind == SCATTER_EVENTS || cluster_behind_since_ms(cluster, range) != 0 ||
+         cluster_serves(cluster, range));
     return reads && !is_of_ended_hunt(local, request) && is_caught_up(cluster, request, range);
 }
 

@@ -2,15 +2,9 @@
 #ifndef CAIRN_CLUSTER_STEP_READS_QUERY_READ_H
 #define CAIRN_CLUSTER_STEP_READS_QUERY_READ_H
 
-#include <stdint.h>
-
 #include "cluster/query_message.h"
 
 struct cluster;
-
-/* Returns true if this node may serve reads of the range. Below LEVEL_SCATTER peers cannot be
- * queried, so followers serve too. */
-bool query_may_serve(const struct cluster *cluster, uint32_t range);
 
 /* Reads those requested ranges that this node may serve, into the turn's arena. */
 void query_read(struct cluster *cluster, const struct query_message *request,

@@ -36,8 +36,6 @@ void query_usage_read(struct cluster *cluster, struct query_reply_message *respo
     for (uint32_t i = 0; response->has_throttled && i < system_state_hunts(cluster->system); i++)
         list[i].throttled =
             cluster_throttled_changes(cluster, system_state_hunt(cluster->system, i));
-    response->has_attempts = cluster_level(cluster) >= LEVEL_ATTEMPT_LIMITS;
-    response->has_photos = cluster_level(cluster) >= LEVEL_PHOTOS;
     response->usage = list;
     for (uint32_t i = 0; i < HUNTS_MAX; i++) {
         if (list[i].players > 0 || list[i].throttled > 0)

@@ -49,39 +49,16 @@ bool cluster_settled(const struct cluster *cluster, uint64_t *ret_epoch)
     return true;
 }
 
-static bool reads_all(const struct cluster *cluster)
-{
-    const struct settings *settings = cluster_settings(cluster);
-    for (uint32_t range = 0; settings != NULL && range < settings->ranges; range++) {
-        if (!query_may_serve(cluster, range))
-            return false;
-    }
-    return settings != NULL;
-}
-
-static bool is_placed_whole(const struct placement *placement, uint64_t node)
-{
-    uint64_t number;
-    for (uint32_t group_index = 0; group_index + 1 < placement->group_count; group_index++) {
-        if (!placement_find(placement, group_index, node, &number))
-            return false;
-    }
-    return true;
-}
-
 uint64_t cluster_scatter_node(const struct cluster *cluster, uint64_t but)
 {
     if (cluster_settings(cluster) == NULL)
         return 0;
-    const bool all_can = cluster_level(cluster) >= LEVEL_SCATTER;
-    if ((all_can && cluster->started) || reads_all(cluster))
+    if (cluster->started)
         return cluster->config.node;
-    const struct placement *placement = system_state_placement(cluster->system);
     uint64_t last = 0;
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const uint64_t node = system_state_member(cluster->system, i)->id;
-        if (node == cluster->config.node || membership_gone(cluster, node) ||
-            !(all_can || is_placed_whole(placement, node)))
+        if (node == cluster->config.node || membership_gone(cluster, node))
             continue;
         if (node != but)
             return node;
@@ -400,7 +377,7 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
                                                   .until = query->before};
         /* One extra row shows whether another page follows. */
         scatter->request.limit += query->kind != QUERY_AROUND && query->kind != QUERY_EVENTS;
-        if (query->kind == QUERY_AWARDS && cluster_level(cluster) >= LEVEL_FROZEN_FIXED)
+        if (query->kind == QUERY_AWARDS)
             scatter->request.before = query->before;
         scatter->request.every_hunt = query->kind == QUERY_PHOTOS && query->hunt == HUNTS_MAX;
         if (query->kind == QUERY_USAGE || scatter->request.every_hunt)
@@ -456,16 +433,7 @@ void scatter_start(struct cluster *cluster, const struct query *query)
     CHECK(query->limit >= 1);
     CHECK(query->limit <= QUERY_LIMIT_MAX);
     struct scatter *scatter = NULL;
-    if ((query->kind == QUERY_EVENTS && cluster_level(cluster) < LEVEL_EVENTS) ||
-        (query->kind == QUERY_WRONG_ANSWERS && cluster_level(cluster) < LEVEL_QUESTIONS) ||
-        (query->kind == QUERY_PHOTOS && cluster_level(cluster) < LEVEL_PHOTOS) ||
-        (query->kind == QUERY_USAGE && cluster_level(cluster) < LEVEL_USAGE)) {
-        query_reject(cluster, query->request_id, STATUS_UNSUPPORTED);
-        return;
-    }
-    const bool can_query =
-        cluster->started && (cluster_level(cluster) >= LEVEL_SCATTER || reads_all(cluster));
-    const enum status status = cluster_settings(cluster) != NULL && can_query
+    const enum status status = cluster_settings(cluster) != NULL && cluster->started
                                    ? open_scatter(cluster, query, &scatter)
                                    : STATUS_NOT_LEADER;
     if (status != STATUS_OK) {

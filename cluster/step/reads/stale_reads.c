@@ -74,9 +74,8 @@ static void watch_system(struct cluster *cluster)
         stale_reads->pause_due_ms = due_ms;
     if (stale_reads->system_ms != 0 && !quorum)
         stale_reads->quorum_due_ms = due_ms;
-    if (quorum || cluster_level(cluster) < LEVEL_UNLISTED_COPY || system_copy_coming(cluster) ||
-        !readiness_sees_majority(cluster) || was_paused(cluster) ||
-        (system_is_ours(cluster) && !moves_system_replica_isolated(cluster)))
+    if (quorum || system_copy_coming(cluster) || !readiness_sees_majority(cluster) ||
+        was_paused(cluster) || (system_is_ours(cluster) && !moves_system_replica_isolated(cluster)))
         stale_reads->copy_due_ms = due_ms;
 }
 

@@ -168,7 +168,6 @@ static size_t pass_query(struct query_message *query, struct arena *arena)
     return peer_query_read(query, arena, &reader) && reader_done(&reader) ? writer.used : 0;
 }
 
-/* Without a cutoff, the query has the bytes that every release reads. */
 TEST(the_cutoff_of_awards_is_optional)
 {
     size_t sizes[2];
@@ -329,7 +328,8 @@ TEST(only_a_void_or_an_adjustment_arrives_with_a_shown_reason)
 
 TEST(usage_is_bounded_by_the_number_of_hunts)
 {
-    const struct hunt_usage usage[HUNTS_MAX] = {[HUNTS_MAX - 1] = {1, 2, 3, UINT64_MAX, 0, {0}}};
+    const struct hunt_usage usage[HUNTS_MAX] = {
+        [HUNTS_MAX - 1] = {1, 2, 3, UINT64_MAX, 5, {6, UINT64_MAX, 8}}};
     struct query_reply_message reply = {
         .kind = SCATTER_USAGE, .usage = usage, .usage_count = HUNTS_MAX, .has_throttled = true};
     struct writer written = write_answer(&reply);
@@ -339,27 +339,24 @@ TEST(usage_is_bounded_by_the_number_of_hunts)
     assert_true(reply.has_throttled);
     assert_int_equal(reply.usage_count, HUNTS_MAX);
     assert_memory_equal(reply.usage, usage, sizeof usage);
+    assert_int_equal(written.data[COUNT_AT], 7); /* the flags */
+    written.data[COUNT_AT] = 3;
+    assert_false(read_answer(&written, &reply, &arena));
+    written.data[COUNT_AT] = 7;
     written.data[COUNT_AT + 1]++;
-    put_bytes(&written, usage, 4 * sizeof(uint64_t));
+    put_bytes(&written, usage, 8 * sizeof(uint64_t));
     assert_true(writer_ok(&written));
     assert_false(read_answer(&written, &reply, &arena));
     arena_fini(&arena);
     free(written.data);
 }
 
-TEST(the_attempts_of_usage_and_the_full_flag_of_wrong_answers_round_trip)
+TEST(the_full_flag_of_wrong_answers_round_trips)
 {
-    const struct hunt_usage usage = {.players = 1, .attempts = 5};
-    struct query_reply_message reply = {
-        .kind = SCATTER_USAGE, .usage = &usage, .usage_count = 1, .has_attempts = true};
+    struct query_reply_message reply = {.kind = SCATTER_WRONG_ANSWERS, .full = true};
     struct writer written = write_answer(&reply);
     struct arena arena;
     arena_init(&arena);
-    assert_true(read_answer(&written, &reply, &arena));
-    assert_memory_equal(reply.usage, &usage, sizeof usage);
-    free(written.data);
-    written =
-        write_answer(&(struct query_reply_message){.kind = SCATTER_WRONG_ANSWERS, .full = true});
     assert_true(read_answer(&written, &reply, &arena));
     assert_true(reply.full && !reply.final);
     arena_fini(&arena);
@@ -422,26 +419,4 @@ TEST(the_longest_list_of_photos_keeps_its_rows_and_its_bound)
     assert_false(read_answer(&written, &read, &arena));
     arena_fini(&arena);
     free(written.data);
-}
-
-TEST(usage_has_photos_only_with_their_flag)
-{
-    const struct hunt_usage usage[HUNTS_MAX] = {
-        [HUNTS_MAX - 1] = {.attempts = 5, .photos = {6, UINT64_MAX, 8}}};
-    for (unsigned has_photos = 0; has_photos < 2; has_photos++) {
-        struct query_reply_message reply = {.kind = SCATTER_USAGE,
-                                            .usage = usage,
-                                            .usage_count = HUNTS_MAX,
-                                            .has_attempts = true,
-                                            .has_photos = has_photos == 1};
-        struct writer written = write_answer(&reply);
-        struct arena arena;
-        arena_init(&arena);
-        assert_true(read_answer(&written, &reply, &arena));
-        assert_int_equal(reply.usage[HUNTS_MAX - 1].attempts, 5);
-        assert_memory_equal(&reply.usage[HUNTS_MAX - 1].photos,
-                            &usage[has_photos * (HUNTS_MAX - 1)].photos, sizeof usage->photos);
-        arena_fini(&arena);
-        free(written.data);
-    }
 }

@@ -1,5 +1,5 @@
 /* tests/sim/cluster/step/reads/test_queries_photos.c -- Listings of photos: their pages, the bound
- * up to which they are complete, and what a rerun, a recovery and level 12 do to them. */
+ * up to which they are complete, and what a rerun and a recovery do to them. */
 #include "tests/lib/sample_photos.h"
 #include "tests/sim/lib/scatter_client.h"
 #include "tests/sim/lib/scenario.h"
@@ -162,26 +162,4 @@ TEST(a_recovery_keeps_the_photos_under_their_instance)
     for (uint32_t i = 0; i < ALL; i++)
         assert_row(&last_reply.lines[i], i, instance);
     assert_int_equal(active_version(0)->definition->instance, instance);
-}
-
-TEST_WITH(level_12_neither_logs_nor_lists_photos, NULL, scenario_end)
-{
-    sim_init_at(sim, LEVEL_PHOTOS - 1, NODES, RANGES, EPOCH_MS);
-    struct definition *definition = photo_hunt();
-    definition->treasures[PLAY_OWN].photo = false;
-    definition->photo_days = 0;
-    play_begin(&play, definition);
-    scatter_client_begin(sim);
-    assert_int_equal(send_photo(0).outcome, OUTCOME_UNAVAILABLE);
-    assert_int_equal(play_count_records(&play, sim_leader(sim, 0), 0, 1, RECORD_ACTIONS), 0);
-    (void)scatter_client_query(
-        sim, 0, &(struct query){.kind = QUERY_PHOTOS, .hunt = HUNTS_MAX, .limit = 1});
-    assert_int_equal(last_reply.reply.status, STATUS_UNSUPPORTED);
-    const struct hunt_command appoint = {.kind = HUNT_SET_ORGANISER,
-                                         .organiser = {.players_max = 100, .photos_mib = 1024}};
-    assert_int_equal(play_ordered(&play, &appoint)->status, STATUS_OK);
-    const struct hunt *hunt =
-        system_state_hunt(system_of(sim_leader(sim, GROUP_SYSTEM)), PLAY_HUNT);
-    assert_int_equal(hunt->organiser.players_max, 100);
-    assert_int_equal(hunt->organiser.photos_mib, 0);
 }

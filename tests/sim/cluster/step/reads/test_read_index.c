@@ -62,12 +62,10 @@ static enum system_read_state poll_read(uint32_t node, struct system_read *read)
     return state;
 }
 
-static void start(uint32_t nodes, uint32_t level)
+static void start(uint32_t nodes)
 {
     sim_init_empty(&sim, nodes, RANGES, EPOCH_MS);
     sim.settings.founding_replicas = nodes | 1; /* the setting must be odd */
-    for (uint32_t node = 0; node < nodes; node++)
-        sim.nodes[node].knows = level;
     sim_found(&sim, nodes);
     sim_settle(&sim);
     leader = sim_leader(&sim, GROUP_SYSTEM);
@@ -119,7 +117,7 @@ static void depose(void)
 TEST(a_read_takes_one_round_trip_and_logs_nothing)
 {
     struct system_read read = {0};
-    start(NODES, 0);
+    start(NODES);
     const uint64_t index = cluster_system_index(sim.nodes[leader].core);
     assert_int_equal(SYSTEM_READ_PENDING, poll_read(leader, &read));
     sim_run(&sim, TRIP_MS);
@@ -131,20 +129,20 @@ TEST(a_read_takes_one_round_trip_and_logs_nothing)
 
 TEST(a_sole_voter_confirms_at_once)
 {
-    start(1, 0);
+    start(1);
     assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &(struct system_read){0}));
 }
 
 TEST(a_follower_confirms_nothing)
 {
-    start(NODES, 0);
+    start(NODES);
     assert_int_equal(SYSTEM_READ_NO_LEADER, poll_read(follower, &(struct system_read){0}));
 }
 
 TEST(reads_that_arrive_during_a_round_share_the_next)
 {
     struct system_read first = {0}, later[100] = {0};
-    start(NODES, 0);
+    start(NODES);
     (void)poll_read(leader, &first);
     for (size_t i = 0; i < 100; i++)
         (void)poll_read(leader, &later[i]);
@@ -160,7 +158,7 @@ TEST(reads_that_arrive_during_a_round_share_the_next)
 TEST(a_lost_round_is_sent_again)
 {
     struct system_read read = {0};
-    start(NODES, 0);
+    start(NODES);
     network.loses_echoes = true;
     (void)poll_read(leader, &read);
     sim_run(&sim, TRIP_MS);
@@ -172,7 +170,7 @@ TEST(a_lost_round_is_sent_again)
 TEST(a_voter_counts_once_and_only_in_the_rounds_term)
 {
     struct system_read read = {0};
-    start(5, 0);
+    start(5);
     network.loses_echoes = true;
     (void)poll_read(leader, &read);
     sim_run(&sim, TRIP_MS);
@@ -192,10 +190,10 @@ TEST(a_voter_counts_once_and_only_in_the_rounds_term)
 }
 
 /* A group has two voters while it replaces a dead third. */
-static void assert_one_of_two_voters_is_no_quorum(uint32_t level)
+TEST(half_of_the_voters_confirm_no_read)
 {
     struct system_read read = {0};
-    start(2, level);
+    start(2);
     sim.nodes[follower].drops_outgoing = true;
     sim_run(&sim, TRIP_MS);
     (void)poll_read(leader, &read);
@@ -206,20 +204,10 @@ static void assert_one_of_two_voters_is_no_quorum(uint32_t level)
     assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &read));
 }
 
-TEST(half_of_the_voters_confirm_no_read)
-{
-    assert_one_of_two_voters_is_no_quorum(0);
-}
-
-TEST(half_of_the_voters_confirm_no_read_at_the_first_level)
-{
-    assert_one_of_two_voters_is_no_quorum(LEVEL_FIRST);
-}
-
 TEST(a_deposed_leader_is_not_misled_by_delayed_replies)
 {
     struct system_read earlier = {0}, read = {0};
-    start(NODES, 0);
+    start(NODES);
     network.loses_echoes = true;
     (void)poll_read(leader, &earlier);
     sim_run(&sim, TRIP_MS);

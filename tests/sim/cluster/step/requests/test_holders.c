@@ -1,6 +1,7 @@
 /* tests/sim/cluster/step/requests/test_holders.c -- Request routing on a node without replicas: the
  * last of four nodes, with three replicas per range. */
 #include "cluster/step/replicas/replicas.h"
+#include "cluster/step/state.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
 #include "tests/sim/lib/scenario.h"
@@ -30,7 +31,7 @@ static bool grown(void)
     return true;
 }
 
-/* From level 3 on, each node gets its share of replicas unless an operator drains it. */
+/* Each node gets its share of replicas unless an operator drains it. */
 static void drain_stranger(void)
 {
     const struct cluster_event event = {
@@ -39,19 +40,16 @@ static void drain_stranger(void)
                          .node = sim->members[STRANGER].id,
                          .member_state = MEMBER_STATE_DRAINING},
     };
-    if (cluster_level(stranger()) < LEVEL_MOVES)
-        return;
     sim_event(sim, sim_leader(sim, GROUP_SYSTEM), &event);
     sim_run(sim, 1000);
     SIM_POLL(sim, sim->nodes[STRANGER].disk.group_count == 0 && grown(), GROWN_MS, 10);
     sim_run(sim, 3000); /* leaders spread */
 }
 
-/* Level 0 is the newest. */
-static void begin(uint32_t level)
+static void begin(void)
 {
     memset(&play, 0, sizeof play);
-    sim_init_alone_at(sim, level, NODES, 3, RANGES, EPOCH_MS);
+    sim_init_alone(sim, NODES, 3, RANGES, EPOCH_MS);
     sim_settle(sim);
     play_find_players(&play);
     for (uint32_t node = 1; node < STRANGER; node++)
@@ -76,7 +74,7 @@ static uint64_t id_of(uint32_t node)
  * claim is sent. */
 TEST(a_new_leader_is_found_without_a_claim)
 {
-    begin(0);
+    begin();
     const uint32_t range = 1;
     const uint32_t home = sim_leader(sim, range);
     sim_off(sim, home);
@@ -108,7 +106,7 @@ static uint32_t first_held(void)
 
 TEST(a_node_routes_to_the_leader_although_its_new_replica_has_not_heard_from_it)
 {
-    begin(0);
+    begin();
     assert_int_equal(roster_order(&play, STRANGER, MEMBER_STATE_FULL, false), STATUS_OK);
     SIM_AWAIT(sim, first_held() < RANGES, GROWN_MS);
     const uint32_t range = first_held();
@@ -132,7 +130,7 @@ static void assert_second_hop_reaches_the_leader(void)
 
 TEST(a_removed_or_empty_system_replica_passes_requests_to_the_leader)
 {
-    begin(0);
+    begin();
     assert_null(replicas_group(stranger(), GROUP_SYSTEM));
     assert_second_hop_reaches_the_leader();
 
@@ -146,36 +144,32 @@ TEST(a_removed_or_empty_system_replica_passes_requests_to_the_leader)
     play_fini(&play);
 }
 
-/* Applies while the cluster's level allows nodes that do not support queries to single ranges. */
-TEST(queries_go_to_a_live_node_that_holds_every_range)
+/* Returns the node to which the last one would forward a query while it is not participating. */
+static uint64_t scatter_deputy(uint64_t but)
 {
-    begin(2);
-    for (uint32_t round = 0; round < STRANGER; round++) {
-        const uint64_t queried = cluster_scatter_node(stranger(), 0);
-        uint32_t node = 0;
-        while (node < STRANGER && id_of(node) != queried)
-            node++;
-        assert_true(node < STRANGER);
-        /* A node that has just failed to answer a query is tried last. */
-        const uint64_t another = cluster_scatter_node(stranger(), queried);
-        assert_int_not_equal(another, 0);
-        assert_int_not_equal(another, queried);
-        sim_off(sim, node);
-        sim_run(sim, HEARD_MS);
-        const uint64_t next = cluster_scatter_node(stranger(), 0);
-        assert_int_not_equal(next, 0);
-        assert_int_not_equal(next, queried);
-        assert_int_not_equal(next, id_of(STRANGER));
-        sim_restart(sim, node);
-        sim_settle(sim);
-        sim_run(sim, HEARD_MS);
-    }
+    core(STRANGER)->started = false;
+    const uint64_t node = cluster_scatter_node(stranger(), but);
+    core(STRANGER)->started = true;
+    return node;
+}
+
+TEST(queries_go_to_another_live_node_only_while_this_one_is_not_participating)
+{
+    begin();
+    assert_int_equal(cluster_scatter_node(stranger(), 0), id_of(STRANGER));
+    assert_int_equal(scatter_deputy(0), id_of(0));
+    /* A node that has just failed to answer a query is tried last. */
+    assert_int_not_equal(scatter_deputy(id_of(0)), id_of(0));
+    sim_off(sim, 0);
+    sim_run(sim, HEARD_MS);
+    const uint64_t next = scatter_deputy(0);
+    assert_true(next == id_of(1) || next == id_of(2));
     play_fini(&play);
 }
 
 TEST(a_node_without_replicas_learns_that_all_ranges_have_leaders)
 {
-    begin(0);
+    begin();
     sim_run(sim, 5000);
     assert_true(cluster_all_behind_since_ms(stranger()) == 0);
     play_fini(&play);
