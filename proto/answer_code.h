@@ -1,8 +1,8 @@
 /* proto/answer_code.h -- Conversion of a typed answer into an ordinary treasure code: base32 of the
  * first 15 bytes of SHA-256(treasure + "\n" + fold(answer)). The hunt file's parser and the node
- * that receives a claim both use it, so below LEVEL_QUESTIONS the core compares only codes. From
- * that level on, a claim also keeps its treasure and the answer's first bytes. The treasure's id is
- * hashed so that treasures can share an answer. Like fold.h, it must never change. Any thread. */
+ * that receives a claim both use it, so the core can compare codes. A claim also keeps its
+ * treasure and the answer's first bytes. The treasure's id is hashed so that treasures can share an
+ * answer. Like fold.h, it must never change. Any thread. */
 #ifndef CAIRN_PROTO_ANSWER_CODE_H
 #define CAIRN_PROTO_ANSWER_CODE_H
 

@@ -1,6 +1,5 @@
-/* Command: u64 number, u8 record kind (from LEVEL_TOKENS on, bit 128: u16 generation of the
- *    player's token follows; from level 10, bit 64: an ENTER `by_admin`), u16 hunt, 16 bytes
- *    player, the record's body.
+/* Command: u64 number, u8 record kind (bit 128: u16 generation of the player's token follows;
+ *    bit 64: an ENTER `by_admin`), u16 hunt, 16 bytes player, the record's body.
  *
  *  Result: u64 number, u8 known, then
  *    known:     u8 status, u64 hlc, i64 score; if the player has a token and it was requested:

@@ -1,5 +1,5 @@
-/* Results: u32 count, each: u64 number, u8 flags (1 judged, 2 final, 4 replayed; from level 3 on,
- *  8 voided, and 16 times `why`; from level 12 on, 64 times `how`), then
+/* Results: u32 count, each: u64 number, u8 flags (1 judged, 2 final, 4 replayed, 8 voided,
+ *  16 times `why`, 64 times `how`), then
  *    judged: 16 bytes player, u32 seq, u8 outcome, u16 treasure, u32 points, i64 score, u64 epoch,
  *            u64 hlc, u32 range, u64 log index, u32 version, u64 final epoch
  *    not judged: u64 leader's node, u64 its term
@@ -21,8 +21,8 @@
 static_assert(WHY_NOT_A_NUMBER == 4 && WHY_CUTOFF == 7 && WHY_COUNT == 9 && HOW_COUNT == 4,
               "the other reasons fill two bits, and so does `how`");
 
-/* From level 13. With `ended`: a stranger. With `nothing`: WHY_NOT_A_NUMBER. With `expired`:
- * WHY_UPLOAD. From level 14, with `ended` and a `why` of 1 or 2: WHY_FINISHED or WHY_CUTOFF. */
+/* With `ended`: a stranger. With `nothing`: WHY_NOT_A_NUMBER. With `expired`: WHY_UPLOAD. With
+ * `ended` and a `why` of 1 or 2: WHY_FINISHED or WHY_CUTOFF. */
 #define OUTCOME_BIT_SPECIAL 0x80
 
 static bool is_special(const struct result *result)

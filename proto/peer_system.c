@@ -146,25 +146,22 @@ static void write_quota_request(const struct quota_request_message *message, str
     put_u32(writer, message->range);
     put_u16(writer, message->hunt);
     put_u32(writer, message->counts.used);
-    if (message->kind != QUOTA_WANTED)
-        put_u32(writer, message->counts.released);
-    if (message->kind == QUOTA_COUNTED)
-        put_u32(writer, message->counts.returned);
+    if (message->kind == QUOTA_WANTED)
+        return;
+    put_u32(writer, message->counts.released);
+    put_u32(writer, message->counts.returned);
 }
 
-static bool read_quota_request(struct quota_request_message *request, struct reader *reader)
+static void read_quota_request(struct quota_request_message *request, struct reader *reader)
 {
     request->range = take_u32(reader);
     request->hunt = take_u16(reader);
     request->counts = (struct join_report){.used = take_u32(reader)};
-    request->kind = reader_left(reader) == 0   ? QUOTA_WANTED
-                    : reader_left(reader) <= 4 ? QUOTA_RELEASED
-                                               : QUOTA_COUNTED;
-    if (request->kind != QUOTA_WANTED)
-        request->counts.released = take_u32(reader);
-    if (request->kind == QUOTA_COUNTED)
-        request->counts.returned = take_u32(reader);
-    return request->kind != QUOTA_RELEASED || request->counts.released != 0;
+    request->kind = reader_left(reader) == 0 ? QUOTA_WANTED : QUOTA_COUNTED;
+    if (request->kind == QUOTA_WANTED)
+        return;
+    request->counts.released = take_u32(reader);
+    request->counts.returned = take_u32(reader);
 }
 
 size_t peer_system_list_bytes(const struct message *message)
@@ -244,7 +241,8 @@ bool peer_system_read(struct message *message, struct arena *arena, struct reade
         message->left.replica = take_u64(reader);
         return true;
     case MESSAGE_QUOTA_REQUEST:
-        return read_quota_request(&message->quota_request, reader);
+        read_quota_request(&message->quota_request, reader);
+        return true;
     default:
         UNREACHABLE();
     }

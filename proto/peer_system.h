@@ -9,7 +9,7 @@
  *    LEARNED         u32 range, u16 hunt, u32 version, u64 promise; then u8 1 if purged
  *    PAUSED          u32 range, u16 hunt, u32 number
  *    LEFT, PROMOTED  u32 group, u64 replica
- *    QUOTA_REQUEST   u32 range, u16 hunt, u32 used; then, by kind, u32 released, u32 returned */
+ *    QUOTA_REQUEST   u32 range, u16 hunt, u32 used; in a report, u32 released, u32 returned */
 #ifndef CAIRN_PROTO_PEER_SYSTEM_H
 #define CAIRN_PROTO_PEER_SYSTEM_H
 

@@ -41,7 +41,7 @@ enum claim_request {
     REQUEST_ANSWER = 1, /* with the answer's code and text, and perhaps a position */
     REQUEST_SKIP = 2,   /* this and a tip are `placeless`, and have no code */
     REQUEST_TIP = 3,
-    REQUEST_PHOTO = 4, /* with the photo, and perhaps a position; requires LEVEL_PHOTOS */
+    REQUEST_PHOTO = 4, /* with the photo, and perhaps a position */
 };
 
 struct action {
@@ -55,9 +55,9 @@ struct action {
 
     /* Claims. Flat hunts: units; geo hunts: longitude, latitude in 1e-7 degrees. */
     int32_t x, y;
-    struct code code; /* the submitted code; requires LEVEL_CODES */
+    struct code code; /* the submitted code */
     bool placeless;   /* it has no position; x and y are 0 */
-    uint8_t request;  /* enum claim_request; requires LEVEL_QUESTIONS */
+    uint8_t request;  /* enum claim_request */
     uint8_t tip;      /* REQUEST_TIP: from 1 to TIPS_MAX */
 
     union {

@@ -56,11 +56,11 @@ struct member_hints {
     uint32_t players;
     int32_t clock_offset_us; /* of the majority's clocks from its own, as it measures them */
     uint32_t clock_error_us;
-    struct shortages shortages;    /* of its replicas */
-    bool skewed;                   /* its own clock is the one that is off */
-    bool leads_system;             /* releases up to 0.3.0 neither set nor relay it */
+    struct shortages shortages; /* of its replicas */
+    bool skewed;                /* its own clock is the one that is off */
+    bool leads_system;
     uint8_t leads[RANGES_MAX / 8]; /* bit (range % 8) of byte (range / 8): it leads the range */
-    char release[RELEASE_LENGTH_MAX + 1]; /* "0.4.0"; "": unknown, as for leads_system */
+    char release[RELEASE_LENGTH_MAX + 1]; /* such as "0.6.0"; "": unknown */
 };
 
 bool member_hints_lead(const struct member_hints *hints, uint32_t range);

@@ -30,7 +30,7 @@ enum hunt_event_type {
 /* A set of types is a bit mask. */
 #define HUNT_EVENTS_ALL ((UINT32_C(1) << HUNT_EVENT_TYPES) - 2)
 
-/* Options of a query, in the same mask. Programs before level 7 ignore them. */
+/* Options of a query, in the same mask. */
 #define HUNT_EVENTS_SKIP_BANNED (UINT32_C(1) << 30) /* omit players who are banned now */
 #define HUNT_EVENTS_MARK_BANNED (UINT32_C(1) << 31) /* fill in `banned` */
 

@@ -8,7 +8,7 @@
 struct join_report {
     uint32_t used;     /* join slots that players have acquired, plus `returned` */
     uint32_t released; /* by bans and erasures; 0 without `join.reuse` */
-    uint32_t returned; /* unused; from LEVEL_RETURNED_SLOTS on */
+    uint32_t returned; /* unused */
 };
 
 #endif

@@ -56,10 +56,8 @@ struct learned_message {
     uint32_t range;
     uint16_t hunt;
     uint32_t version;
-    /* Below LEVEL_VERSIONS, its prepare vote: it opens no later epoch until it knows when the
-     * version becomes active. From then on: range_state_outdated_epoch(). */
-    uint64_t promise;
-    bool purged; /* the version is a tombstone, and the hunt's data is gone */
+    uint64_t promise; /* range_state_outdated_epoch() */
+    bool purged;      /* the version is a tombstone, and the hunt's data is gone */
 };
 
 /* From a range's leader to the system group's: this pause of the hunt is in effect in the range. */
@@ -94,15 +92,14 @@ struct quota_request_message {
     uint32_t range;
     uint16_t hunt;
     enum quota_request_kind {
-        QUOTA_WANTED,   /* with `used` only */
-        QUOTA_RELEASED, /* from LEVEL_JOIN_CONTROL; without `returned`, and `released` is not 0 */
-        QUOTA_COUNTED,  /* from LEVEL_RETURNED_SLOTS */
+        QUOTA_WANTED,  /* with `used` only */
+        QUOTA_COUNTED, /* with all counts */
     } kind;
     struct join_report counts;
 };
 
 /* From a group's leader to the system group's: this replica has left the configuration for good.
- * With MESSAGE_PROMOTED (LEVEL_MORE_REPLICAS), it has become a voter instead. */
+ * With MESSAGE_PROMOTED, it has become a voter instead. */
 struct left_message {
     uint32_t group;
     uint64_t replica; /* its number */
@@ -113,7 +110,7 @@ struct left_message {
 #define FORWARD_ACTIONS_MAX 1000
 
 /* If any action came with a player token, the whole batch is sent as MESSAGE_FORWARD_TOKENS, which
- * adds the token generations and requires LEVEL_TOKENS. */
+ * adds the token generations. */
 struct forwarded_action {
     uint64_t number;
     struct action action;
@@ -168,7 +165,7 @@ struct summary_message {
 struct pull_message {
     uint32_t range;
     uint64_t epoch;
-    /* From LEVEL_SUMMARY_DIGESTS on: a summary that the sender has, as the base for a delta. */
+    /* A summary that the sender has, as the base for a delta. */
     bool has_base;
     uint64_t base_epoch, base_digest;
 };
@@ -210,7 +207,7 @@ struct system_pull_message {
     uint64_t have;  /* the sender's last applied index; 0: none */
     uint64_t index; /* of the snapshot that the sender is receiving; 0: none */
     uint32_t chunk; /* the next chunk that the sender needs */
-    bool changes;   /* it accepts the entries after `have` instead (LEVEL_SYSTEM_CHANGES) */
+    bool changes;   /* it accepts the entries after `have` instead */
 };
 
 #define SYSTEM_CHANGES_MAX 1024
@@ -266,8 +263,7 @@ struct snapshot_ack_message {
     uint32_t chunks;
 };
 
-/* The level that a node supports: the sender itself, or a node whose JOIN it forwards. A node that
- * never sends this is assumed to support level 1. */
+/* The level that a node supports: the sender itself, or a node whose JOIN it forwards. */
 struct level_message {
     uint64_t node, boot; /* the node described, and its boot number */
     uint32_t known;      /* the highest level that its program supports */
@@ -289,7 +285,7 @@ struct reach_entry {
 /* The state of the sender's direct links (step/nodes/detours.h). */
 struct reach_message {
     bool hears;   /* the sender has recently received the receiver's REACH */
-    bool silent;  /* with `hears`: but nothing on their bulk connection (LEVEL_LINK_PROBES) */
+    bool silent;  /* with `hears`: but nothing on their bulk connection */
     bool avoids;  /* it has recently seen their link fail */
     bool stalled; /* its core has recently stalled */
     const struct reach_entry *list;

@@ -23,20 +23,6 @@ uint32_t player_command_level(enum record_kind kind)
     return kind == RECORD_ENTER || kind == RECORD_RENEW ? LEVEL_TOKENS : LEVEL_PLAYER_COMMANDS;
 }
 
-uint32_t player_command_body_level(const struct player_command *command)
-{
-    struct ban_joined ban;
-    if (command->kind == RECORD_BAN_JOINED &&
-        ban_joined_read(&ban, command->body, command->bytes) && ban.reason.role != AUTHOR_UNKNOWN)
-        return LEVEL_ROLES;
-    if (command->kind == RECORD_ENTER && command->bytes > ENTER_NAME_AT &&
-        memchr(command->body + ENTER_NAME_AT, 0, command->bytes - ENTER_NAME_AT) != NULL)
-        return LEVEL_DIVISIONS;
-    const bool tagged =
-        command->kind == RECORD_ERASE && command->bytes > sizeof command->player.bytes;
-    return tagged ? LEVEL_TOKENS : player_command_level(command->kind);
-}
-
 uint32_t player_command_stamps(enum record_kind kind)
 {
     return kind == RECORD_BAN_JOINED ? BAN_JOINED_BATCH : 1;

@@ -3,15 +3,14 @@
  *
  * The kinds, with their little-endian bodies and the hunt/engine.h function that lists the errors:
  *    NAME        sets the display name, which is the body (engine_name_player). With a player's
- *                token it is proposed as OWN_NAME (engine_name_self), from LEVEL_FAIR_PLAY,
- *                which gets STATUS_ENDED once the hunt has ended (LEVEL_CLOSED_ROSTER)
+ *                token it is proposed as OWN_NAME (engine_name_self), which gets STATUS_ENDED
+ *                once the hunt has ended
  *    ERASE       anonymises the player (engine_erase_player): a 16-byte replacement id, then
  *                optionally the 16-byte tag, their permanent pseudonym in the proof of winners
  *    ENTER       joins the hunt (engine_enter_player): u32 the range's join quota, filled in by
  *                its leader, then an optional name. From level 14, optionally a zero and a
  *                division's id; then optionally a zero and a u16 first generation above 1, before
- *                which the id may be empty. Unless it is `by_admin`, it is proposed as OWN_ENTER,
- *                from LEVEL_OWN_NAMES
+ *                which the id may be empty. Unless it is `by_admin`, it is proposed as OWN_ENTER
  *    DIVISION    sets the division, whose id is the body (engine_set_division)
  *    RENEW       replaces the player's token (engine_renew_token): u16 generation, which is only
  *                raised. The node that got the request sends 0 to read it, then sends that plus
@@ -36,16 +35,14 @@ struct player_command {
     struct player_id player;
     uint16_t generation; /* of the caller's player token, which the leader checks; not stored. 0:
                             the caller may act for any player */
-    bool by_admin;       /* an ENTER that `join.closed` does not stop; not stored. Only from
-                            LEVEL_FIXED_NAMES */
+    bool by_admin;       /* an ENTER that `join.closed` does not stop; not stored */
     uint32_t bytes;
     uint8_t body[PLAYER_COMMAND_BYTES_MAX]; /* of the record */
 };
 
 bool is_player_command(unsigned kind);
-/* The level that a kind, or a particular command, needs: an ERASE with a tag needs LEVEL_TOKENS. */
+/* The level that introduced a kind. */
 uint32_t player_command_level(enum record_kind kind);
-uint32_t player_command_body_level(const struct player_command *command);
 
 /* The most stamps that a kind uses. */
 uint32_t player_command_stamps(enum record_kind kind);

@@ -322,7 +322,9 @@ static void step_correction(struct lab *lab, struct fuzz_input *input)
     uint8_t *raw = how >= 192 ? fuzz_bytes(input, fuzz_u8(input), &record.body_bytes) : NULL;
     if (raw != NULL)
         record.body = raw;
-    record.level = correction_level(&correction);
+    record.level = correction.reason.shown               ? LEVEL_SHOW_REASON
+                   : correction.kind == CORRECTION_GRANT ? LEVEL_GRANTS
+                                                         : LEVEL_CORRECTIONS;
     record.stamp = stamp_after(lab, fuzz_u16(input));
     apply_record(lab, &record);
     free(raw);
@@ -352,7 +354,7 @@ static void step_grant(struct lab *lab, struct fuzz_input *input)
         grant.award = true;
     }
     correction_write(&grant, body, &record);
-    record.level = correction_level(&grant);
+    record.level = grant.award ? LEVEL_GIFTS : LEVEL_AS_OF;
     record.stamp = stamp_after(lab, fuzz_u16(input));
     apply_record(lab, &record);
 }

@@ -192,25 +192,6 @@ static bool refuse(struct cluster *cluster, const struct range_replica *local,
     return true;
 }
 
-/* Returns true if the action may be neither proposed nor forwarded at the cluster's level. */
-static bool is_too_new(const struct cluster *cluster, const struct action *action)
-{
-    if (action->request == REQUEST_PHOTO)
-        return cluster_level(cluster) < LEVEL_PHOTOS;
-    if (action_asks_for_help(action))
-        return cluster_level(cluster) < LEVEL_QUESTIONS;
-    return code_given(&action->code) && cluster_level(cluster) < LEVEL_CODES;
-}
-
-/* Below LEVEL_QUESTIONS, an answer is only its code. */
-static struct action at_level(const struct cluster *cluster, const struct action *action)
-{
-    struct action copy = *action;
-    if (copy.request == REQUEST_ANSWER && cluster_level(cluster) < LEVEL_QUESTIONS)
-        copy.request = REQUEST_NONE;
-    return copy;
-}
-
 /* A version that the range has yet to apply may judge the action, so the costliest counts. */
 static uint32_t estimate_work(const struct cluster *cluster, const struct range_replica *local,
                               const struct action *action)
@@ -258,10 +239,6 @@ enum batch_result actions_add_to_batch(struct cluster *cluster, const struct act
 {
     if (cluster_settings(cluster) == NULL)
         return BATCH_NOT_LEADER;
-    if (is_too_new(cluster, action)) {
-        *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
-        return BATCH_REJECTED;
-    }
     const uint32_t range = range_of(cluster, action);
     struct range_replica *local = cluster_range_replica(cluster, range);
     if (local == NULL || local->state == NULL || !group_leads(local->replica.group) ||
@@ -288,7 +265,7 @@ enum batch_result actions_add_to_batch(struct cluster *cluster, const struct act
         *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
         return BATCH_REJECTED;
     }
-    struct action logged = at_level(cluster, action);
+    struct action logged = *action;
     spell_emoji(local, &logged);
     if (batch->count == 0) {
         batch->term = group_term(local->replica.group);
@@ -312,11 +289,9 @@ static void batch_or_forward(struct cluster *cluster, const struct action *actio
     if (batched == BATCH_ADDED)
         return;
     if (batched == BATCH_NOT_LEADER) {
-        if (may_forward(cluster)) {
-            const struct action sent = at_level(cluster, action);
-            if (forward_enqueue(cluster, range_of(cluster, action), &sent, origin))
-                return;
-        }
+        if (may_forward(cluster) &&
+            forward_enqueue(cluster, range_of(cluster, action), action, origin))
+            return;
         refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
     }
     actions_reply(cluster, origin, &refusal);

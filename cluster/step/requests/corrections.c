@@ -48,12 +48,9 @@ static bool propose(struct cluster *cluster, struct range_replica *local,
     struct record record;
     if (waiting->correction.kind == CORRECTION_UNBAN)
         join_quota_limit_unban(cluster, local, &waiting->correction);
-    struct correction logged = waiting->correction;
-    if (cluster_level(cluster) < LEVEL_ROLES)
-        logged.reason.role = AUTHOR_UNKNOWN;
-    correction_write(&logged, body, &record);
+    correction_write(&waiting->correction, body, &record);
     const uint64_t stamp = hlc_now(&cluster->hlc, cluster->now.physical_us);
-    return !proposal_must_hold(cluster, local, stamp, correction_stamps(&logged)) &&
+    return !proposal_must_hold(cluster, local, stamp, correction_stamps(&waiting->correction)) &&
            proposal_submit(cluster, local, &record, &waiting->waiter.proposal);
 }
 
@@ -143,9 +140,8 @@ static enum status admit(const struct cluster *cluster, const struct range_repli
 void corrections_handle(struct cluster *cluster, const struct cluster_event *event)
 {
     struct range_replica *local = led_replica(cluster, event->correct.correction);
-    if (cluster_level(cluster) < correction_level(event->correct.correction) || local == NULL) {
-        query_reject(cluster, event->correct.request_id,
-                     local == NULL ? STATUS_NOT_LEADER : STATUS_UNSUPPORTED);
+    if (local == NULL) {
+        query_reject(cluster, event->correct.request_id, STATUS_NOT_LEADER);
         return;
     }
     if (event->correct.correction->reason.role == AUTHOR_ORGANISER)

@@ -65,13 +65,11 @@ static uint32_t count_free(const struct cluster *cluster, const struct range_rep
 }
 
 /* Returns the limit with which a record lets the engine use `more` further slots. The engine
- * compares it with engine_join_slots_used(), so counts_of() would be the wrong base. */
-static uint32_t limit_for(const struct cluster *cluster, const struct range_replica *local,
-                          uint16_t hunt, uint32_t more)
+ * compares it with a count that includes unbans, also without `join.reuse`. A range that has just
+ * migrated counts that way only from this record on, so engine_join_slots_used() is no base. */
+static uint32_t limit_for(const struct range_replica *local, uint16_t hunt, uint32_t more)
 {
-    const uint32_t used = engine_join_report(range_state_engine(local->state), hunt,
-                                             cluster_level(cluster) >= LEVEL_JOIN_CONTROL)
-                              .used;
+    const uint32_t used = engine_join_report(range_state_engine(local->state), hunt, true).used;
     return more < UINT32_MAX - used ? used + more : UINT32_MAX;
 }
 
@@ -79,8 +77,6 @@ static uint32_t limit_for(const struct cluster *cluster, const struct range_repl
  * cannot return any, so no join waits for it. */
 static bool awaits_returns(const struct cluster *cluster, const struct hunt *hunt)
 {
-    if (cluster_level(cluster) < LEVEL_RETURNED_SLOTS)
-        return false;
     int64_t slots = hunt_quota_pool(hunt);
     for (uint32_t range = 0; range < cluster_settings(cluster)->ranges; range++) {
         const struct range_quota *quota = &hunt->quotas.ranges[range];
@@ -99,14 +95,12 @@ static bool awaits_release(const struct cluster *cluster, const struct hunt *hun
 }
 
 /* The last slots are granted one at a time, which is too slow for a rush. So the request counts the
- * other waiting joins as used slots, as far as the pool has them, and one grant covers all. Those
- * joins may time out, so this is done only at a level where unused slots are returned. */
+ * other waiting joins as used slots, as far as the pool has them, and one grant covers all. If
+ * those joins time out, their slots are returned. */
 static void request_slots(struct cluster *cluster, const struct hunt *hunt, uint32_t range,
                           uint32_t used)
 {
-    const uint32_t waiting = cluster_level(cluster) >= LEVEL_RETURNED_SLOTS
-                                 ? player_commands_joining(cluster, hunt->number, range)
-                                 : 0;
+    const uint32_t waiting = player_commands_joining(cluster, hunt->number, range);
     for (uint32_t i = 1; i < waiting && hunt_quota_due(cluster->system, hunt, range, used + 1) > 0;
          i++)
         used++;
@@ -172,8 +166,7 @@ enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *
     const uint32_t unreserved = count_unreserved(cluster, local, hunt);
     struct writer writer;
     writer_init(&writer, command->body, ENTER_NAME_AT);
-    put_u32(&writer,
-            limit_for(cluster, local, hunt->number, vacant < unreserved ? vacant : unreserved));
+    put_u32(&writer, limit_for(local, hunt->number, vacant < unreserved ? vacant : unreserved));
     const struct engine *engine = range_state_engine(local->state);
     struct player_entry entry;
     if (!player_entry_read(&entry, command->body, command->bytes, LEVEL_NEWEST))
@@ -202,10 +195,9 @@ void join_quota_limit_unban(const struct cluster *cluster, const struct range_re
                             struct correction *unban)
 {
     const struct hunt *hunt = system_state_hunt(cluster->system, unban->hunt);
-    unban->limited =
-        hunt != NULL && hunt_quota_reused(hunt) && cluster_level(cluster) >= LEVEL_JOIN_CONTROL;
+    unban->limited = hunt != NULL && hunt_quota_reused(hunt);
     if (unban->limited)
-        unban->slots = limit_for(cluster, local, hunt->number, count_free(cluster, local, hunt));
+        unban->slots = limit_for(local, hunt->number, count_free(cluster, local, hunt));
 }
 
 /* --- Returning and reporting ------------------------------------------------------------------ */
@@ -226,7 +218,7 @@ static void return_unused(struct cluster *cluster, struct range_replica *local,
     uint8_t body[4];
     struct writer writer;
     writer_init(&writer, body, sizeof body);
-    put_u32(&writer, limit_for(cluster, local, hunt->number, unused));
+    put_u32(&writer, limit_for(local, hunt->number, unused));
     const struct record record = {
         .kind = RECORD_RETURN, .hunt = hunt->number, .body = body, .body_bytes = sizeof body};
     uint64_t index;
@@ -238,28 +230,24 @@ static void tick_hunt(struct cluster *cluster, struct range_replica *local, cons
 {
     const struct range_quota *quota = &hunt->quotas.ranges[local->replica.number];
     const struct join_report counts = counts_of(local, hunt);
-    const bool returns = cluster_level(cluster) >= LEVEL_RETURNED_SLOTS;
-    const bool scarce = returns && hunt_quota_pool(hunt) <= 0;
+    const bool scarce = hunt_quota_pool(hunt) <= 0;
     if (scarce && counts.used < quota->slots)
         return_unused(cluster, local, hunt, quota->slots - counts.used);
     /* Joins are reported only once the pool is empty and the quota is used up, so that other ranges
      * stop waiting for a return, or if they exceed the quota. */
     const bool used_up = (scarce && counts.used == quota->slots) || counts.used > quota->slots;
     const bool due = counts.released > quota->reported.released ||
-                     (returns && (counts.returned > quota->reported.returned ||
-                                  (used_up && counts.used > quota->reported.used)));
+                     counts.returned > quota->reported.returned ||
+                     (used_up && counts.used > quota->reported.used);
     if (due && once_per_round(cluster, &local->joins.reported, hunt))
         send_to_system(cluster, &(struct quota_request_message){.range = local->replica.number,
                                                                 .hunt = hunt->number,
-                                                                .kind = returns ? QUOTA_COUNTED
-                                                                                : QUOTA_RELEASED,
+                                                                .kind = QUOTA_COUNTED,
                                                                 .counts = counts});
 }
 
 void join_quota_tick_range(struct cluster *cluster, struct range_replica *local)
 {
-    if (cluster_level(cluster) < LEVEL_JOIN_CONTROL)
-        return;
     advance_round(cluster, &local->joins);
     const uint16_t hunts = (uint16_t)system_state_hunts(cluster->system);
     for (uint16_t number = 0; number < hunts; number++) {
@@ -295,13 +283,8 @@ static void handle_report(struct cluster *cluster, const struct hunt *hunt,
     const struct range_quota *quota = &hunt->quotas.ranges[message->range];
     const struct join_report *counts = &message->counts;
     const uint32_t values[] = {counts->used, counts->released, counts->returned};
-    if (cluster_level(cluster) >= LEVEL_RETURNED_SLOTS) {
-        if (message->kind == QUOTA_COUNTED && hunt_quota_is_news(quota, counts))
-            propose(cluster, message, RECORD_JOIN_COUNTS, values, 3);
-    } else if (cluster_level(cluster) >= LEVEL_JOIN_CONTROL && message->kind == QUOTA_RELEASED &&
-               counts->released > quota->reported.released) {
-        propose(cluster, message, RECORD_JOIN_COUNTS, values, 2);
-    }
+    if (hunt_quota_is_news(quota, counts))
+        propose(cluster, message, RECORD_JOIN_COUNTS, values, 3);
 }
 
 void join_quota_requested(struct cluster *cluster, const struct quota_request_message *message)
@@ -312,7 +295,7 @@ void join_quota_requested(struct cluster *cluster, const struct quota_request_me
     const struct hunt *hunt = system_state_hunt(cluster->system, message->hunt);
     if (hunt == NULL)
         return;
-    if (message->kind != QUOTA_WANTED) {
+    if (message->kind == QUOTA_COUNTED) {
         handle_report(cluster, hunt, message);
         return;
     }

@@ -12,9 +12,9 @@
  *            them only when that is applied, so two ranges never hold the same slot. JOIN_COUNTS
  *            then adds them to the pool, like those that bans and erasures have released.
  *
- * From LEVEL_RETURNED_SLOTS on, a join finds the hunt full only when neither the pool nor a range
- * that can be reached has a slot, so the limit is exact. All counts are totals that only grow, so a
- * message can be repeated until the system state shows its effect. */
+ * A join finds the hunt full only when neither the pool nor a range that can be reached has a slot,
+ * so the limit is exact. All counts are totals that only grow, so a message can be repeated until
+ * the system state shows its effect. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_JOIN_QUOTA_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_JOIN_QUOTA_H
 

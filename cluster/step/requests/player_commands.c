@@ -187,9 +187,8 @@ static bool may_log(struct cluster *cluster, struct range_replica *local,
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_OK});
         return false;
     }
-    /* An erased player gets no token. Below LEVEL_GRANTS, lists do not mark erased players, so
-     * tools request tokens for them too, and that must not fail. */
-    if (command->kind == RECORD_RENEW && cluster_level(cluster) >= LEVEL_GRANTS &&
+    /* An erased player gets no token. */
+    if (command->kind == RECORD_RENEW &&
         engine_is_replacement(engine, command->hunt, &command->player)) {
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_NOT_FOUND});
         return false;
@@ -213,18 +212,17 @@ static bool may_log(struct cluster *cluster, struct range_replica *local,
     else if (rejections[quota] != STATUS_OK)
         finish(cluster, waiting, &(struct player_command_result){.status = rejections[quota]});
     else
-        return quota == JOIN_QUOTA_GRANTED &&
-               cluster_level(cluster) >= player_command_body_level(command);
+        return quota == JOIN_QUOTA_GRANTED;
     return false;
 }
 
 /* The log says what players requested themselves. Whether they may rename themselves is decided in
  * log order, so that a rename in flight cannot undo the removal of a name. */
-static enum record_kind logged_kind(const struct player_command *command, uint32_t level)
+static enum record_kind logged_kind(const struct player_command *command)
 {
-    if (command->kind == RECORD_NAME && command->generation != 0 && level >= LEVEL_FAIR_PLAY)
+    if (command->kind == RECORD_NAME && command->generation != 0)
         return RECORD_OWN_NAME;
-    if (command->kind == RECORD_ENTER && !command->by_admin && level >= LEVEL_OWN_NAMES)
+    if (command->kind == RECORD_ENTER && !command->by_admin)
         return RECORD_OWN_ENTER;
     return command->kind;
 }
@@ -237,7 +235,7 @@ static void propose(struct cluster *cluster, struct waiting_player_command *wait
     if (!may_log(cluster, local, waiting))
         return;
     const struct record record = {
-        .kind = logged_kind(command, cluster_level(cluster)),
+        .kind = logged_kind(command),
         .stamp = hlc_now(&cluster->hlc, cluster->now.physical_us),
         .hunt = command->hunt,
         .player = command->player,
@@ -426,10 +424,6 @@ void player_commands_handle(struct cluster *cluster, const struct cluster_event 
         reply(cluster, request_id, STATUS_NOT_LEADER, NULL);
         return;
     }
-    if (cluster_level(cluster) < player_command_level(event->command.what->kind)) {
-        reply(cluster, request_id, STATUS_UNSUPPORTED, NULL);
-        return;
-    }
     if (cluster_range_lost(cluster, range_of(cluster, event->command.what))) {
         reply(cluster, request_id, STATUS_NOT_LEADER, NULL);
         return;
@@ -458,8 +452,7 @@ void player_commands_received(struct cluster *cluster, uint64_t node,
     if (node == 0 || cluster_settings(cluster) == NULL || is_known(cluster, node, message->number))
         return;
     const uint32_t range = range_of(cluster, &message->command);
-    const bool accepts = cluster_serves(cluster, range) && !cluster->stopping &&
-                         cluster_level(cluster) >= player_command_level(message->command.kind);
+    const bool accepts = cluster_serves(cluster, range) && !cluster->stopping;
     struct waiting_player_command *waiting = accepts ? add(cluster, &message->command) : NULL;
     if (waiting == NULL) {
         redirect(cluster, node, message->number, range);

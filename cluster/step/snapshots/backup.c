@@ -37,8 +37,6 @@ void backup_record(struct cluster *cluster, const struct cluster_event *event)
     const struct settings *settings = cluster_settings(cluster);
     if (settings == NULL)
         rollout_refuse(cluster, request_id, STATUS_NOT_LEADER);
-    else if (cluster_level(cluster) < LEVEL_BACKUP_TIME)
-        rollout_refuse(cluster, request_id, STATUS_UNSUPPORTED);
     else if (!is_over(cluster, event->backed_up.epoch, settings->epoch_ms))
         rollout_refuse(cluster, request_id, STATUS_INVALID);
     else

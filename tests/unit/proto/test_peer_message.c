@@ -568,39 +568,31 @@ TEST(the_token_generation_of_actions_and_player_commands_round_trips)
     arena_fini(&arena);
 }
 
-/* Without a count of released slots, a request has the bytes that every release reads. */
-TEST(a_quota_request_may_report_released_slots)
+TEST(a_quota_request_has_one_count_and_a_report_all_three)
 {
     struct message message = {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.counts.used = 3}},
                    read;
     struct body request = written(&message);
-    message.quota_request.kind = QUOTA_RELEASED;
-    message.quota_request.counts.released = 2;
-    struct body report = written(&message);
     message.quota_request.kind = QUOTA_COUNTED;
-    message.quota_request.counts = (struct join_report){.used = 3, .returned = 1};
-    struct body counted = written(&message);
+    message.quota_request.counts = (struct join_report){.used = 3, .released = 2, .returned = 1};
+    struct body report = written(&message);
     struct arena arena;
     arena_init(&arena);
-    assert_int_equal(report.bytes, request.bytes + sizeof(uint32_t));
+    assert_int_equal(report.bytes, request.bytes + 2 * sizeof(uint32_t));
     assert_int_equal(STATUS_OK, read_body(&report, &arena, &read));
-    assert_int_equal(read.quota_request.counts.used, 3);
-    assert_int_equal(read.quota_request.counts.released, 2);
+    assert_memory_equal(&read.quota_request.counts, &message.quota_request.counts,
+                        sizeof(struct join_report));
+    assert_int_equal(read.quota_request.kind, QUOTA_COUNTED);
     assert_int_equal(STATUS_OK, read_body(&request, &arena, &read));
     assert_int_equal(read.quota_request.kind, QUOTA_WANTED);
-    assert_int_equal(STATUS_OK, read_body(&counted, &arena, &read));
-    assert_int_equal(read.quota_request.kind, QUOTA_COUNTED);
-    assert_int_equal(read.quota_request.counts.returned, 1);
-    report.data[request.bytes] = 0;
-    assert_int_equal(STATUS_INVALID, read_body(&report, &arena, &read));
+    assert_int_equal(read.quota_request.counts.used, 3);
     arena_fini(&arena);
     free(request.data);
     free(report.data);
-    free(counted.data);
 }
 
 /* Only a range's leader turns a NAME into an OWN_NAME. */
-TEST(the_commands_and_results_of_level_7_are_read)
+TEST(a_bulk_ban_and_its_refusals_are_read_but_no_own_name)
 {
     struct player_command_message command = {
         .command = {.kind = RECORD_BAN_JOINED, .bytes = BAN_JOINED_BYTES_MAX}};

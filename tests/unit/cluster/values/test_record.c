@@ -236,7 +236,7 @@ TEST(only_a_plain_grant_carries_award_and_only_from_level_14)
     correction_write(&gift, data, &record);
     record.level = LEVEL_GIFTS - 1;
     assert_false(correction_read(&read, &record));
-    record.level = correction_level(&gift);
+    record.level = LEVEL_GIFTS;
     assert_true(correction_read(&read, &record));
     assert_true(read.award);
     invalid[0].skip = true;
@@ -292,10 +292,9 @@ TEST(a_reason_is_shown_only_from_level_14_and_never_for_a_ban_or_a_withdrawal)
         uint8_t data[CORRECTION_BODY_BYTES_MAX];
         struct record record;
         correction_write(&sent, data, &record);
-        assert_int_equal(correction_level(&sent), 14);
-        record.level = 13;
+        record.level = LEVEL_SHOW_REASON - 1;
         assert_false(correction_read(&read, &record));
-        record.level = 14;
+        record.level = LEVEL_SHOW_REASON;
         assert_int_equal(correction_read(&read, &record), allowed);
         assert_true(!allowed || (read.reason.shown && read.reason.role == AUTHOR_ORGANISER));
     }
@@ -303,17 +302,6 @@ TEST(a_reason_is_shown_only_from_level_14_and_never_for_a_ban_or_a_withdrawal)
     uint8_t data[BAN_JOINED_BYTES_MAX];
     const uint32_t bytes = ban_joined_write(&ban, data);
     assert_false(ban_joined_read(&ban, data, bytes));
-}
-
-TEST(a_bulk_ban_with_a_role_needs_level_12)
-{
-    struct player_command command = {.kind = RECORD_BAN_JOINED};
-    struct ban_joined ban = {0};
-    command.bytes = ban_joined_write(&ban, command.body);
-    assert_int_equal(player_command_body_level(&command), LEVEL_JOIN_CONTROL);
-    ban.reason.role = AUTHOR_ADMIN;
-    command.bytes = ban_joined_write(&ban, command.body);
-    assert_int_equal(player_command_body_level(&command), LEVEL_ROLES);
 }
 
 TEST(the_longest_bulk_ban_reads_back)

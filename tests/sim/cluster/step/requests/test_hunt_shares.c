@@ -73,9 +73,8 @@ struct setup {
     uint32_t epoch_ms;
     uint16_t treasures;
     uint32_t supply;
-    uint32_t level; /* 0: the newest */
-    bool alone;     /* there is no honest hunt */
-    bool deleted;   /* there was one */
+    bool alone;   /* there is no honest hunt */
+    bool deleted; /* there was one */
     bool unorganised;
     bool stalls; /* OTHER_RANGE has no quorum */
     struct caps caps;
@@ -89,7 +88,6 @@ static void begin(const struct setup *setup)
     sim_init_empty(sim, nodes, setup->stalls ? 2 : 1, setup->epoch_ms != 0 ? setup->epoch_ms : 500);
     sim->settings.players_max = setup->players_max != 0 ? setup->players_max : 1000;
     sim->caps = setup->caps;
-    sim->nodes[0].knows = setup->level;
     sim->snapshot_bytes = 4000;
     sim_found(sim, nodes);
     play_begin(&play, hunt_of(GREEDY, treasures, setup->supply, 0));
@@ -468,19 +466,6 @@ TEST(a_full_range_accepts_a_ban_and_an_erasure_of_every_player)
     restart();
     assert_int_equal(engine_usage(play_leading(&play, 0), RESOURCE_CORRECTIONS).used, full.used);
     assert_int_equal(usage(HONEST, RESOURCE_CORRECTIONS), 4 * PLAYERS);
-    play_fini(&play);
-}
-
-TEST(at_a_level_without_hunt_shares_only_the_leaders_bounds_apply)
-{
-    begin(&(struct setup){.players_max = 10, .level = LEVEL_HUNT_SHARES - 1});
-    add_players(GREEDY, 1);
-    add_players(HONEST, 1);
-    assert_int_equal(ban_and_unban(AUTHOR_ORGANISER, false), STATUS_TOO_LARGE);
-    assert_int_equal(ban_and_unban(AUTHOR_ADMIN, false), STATUS_FULL);
-    assert_int_equal(await_correction(correction_of(CORRECTION_BAN, HONEST, AUTHOR_ADMIN)),
-                     STATUS_FULL);
-    assert_int_equal(await_command(HONEST, erasure_of(0, 1)), STATUS_OK);
     play_fini(&play);
 }
 

@@ -1,5 +1,5 @@
 /* tests/sim/cluster/step/requests/test_join_limit.c -- Exactly `join.max` players join, whichever
- * ranges they hash to: after the limit changes, during outages, and across an upgrade. */
+ * ranges they hash to: after the limit changes, and during outages. */
 #include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
 #include "tests/sim/lib/scenario.h"
@@ -25,11 +25,10 @@ static void set_max(uint32_t max)
     sim_run(sim, 100);
 }
 
-/* `level` is the highest that the nodes support; 0: the newest. */
-static void begin_at(uint32_t level, uint32_t ranges, uint32_t max)
+static void begin(uint32_t ranges, uint32_t max)
 {
     memset(&play, 0, sizeof play);
-    sim_init_at(sim, level, 3, ranges, EPOCH_MS);
+    sim_init(sim, 3, ranges, EPOCH_MS);
     sim_settle(sim);
     set_max(max);
 }
@@ -104,7 +103,7 @@ TEST_WITH(a_lowered_limit_admits_exactly_that_many, NULL, NULL)
     } cases[] = {{16, 200, 12}, {16, 200, 30}, {16, 200, 60},  {16, 200, 199},   {16, 500, 15},
                  {1, 200, 12},  {3, 7, 1},     {64, 5000, 20}, {5, 100000000, 2}};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        begin_at(0, cases[i].ranges, cases[i].first);
+        begin(cases[i].ranges, cases[i].first);
         set_max(cases[i].lowered);
         assert_int_equal(fill(ANY_RANGE), cases[i].lowered);
         assert_int_equal(fill_every_range(), 0);
@@ -114,14 +113,14 @@ TEST_WITH(a_lowered_limit_admits_exactly_that_many, NULL, NULL)
 
 TEST(one_range_can_fill_every_join_slot)
 {
-    begin_at(0, 16, 70);
+    begin(16, 70);
     assert_int_equal(fill(5), 70);
     assert_int_equal(fill_every_range(), 0);
 }
 
 TEST(players_who_have_joined_count_towards_every_new_limit)
 {
-    begin_at(0, 8, 0);
+    begin(8, 0);
     join_some(20);
     set_max(25);
     assert_int_equal(fill(ANY_RANGE), 5);
@@ -146,7 +145,7 @@ static void count_answer(const struct query_reply *reply)
 TEST(a_rush_fills_every_join_slot_and_no_more)
 {
     enum { MAX = 100, JOINS = 180 };
-    begin_at(0, 16, MAX);
+    begin(16, MAX);
     admitted = turned_away = 0;
     sim->answered = count_answer;
     for (uint32_t i = 0; i < JOINS; i++)
@@ -175,7 +174,7 @@ TEST(a_rush_is_served_by_a_leader_without_a_replica_of_the_system_group)
 
 TEST(a_full_hunt_logs_nothing_for_rejected_joins)
 {
-    begin_at(0, 4, 40);
+    begin(4, 40);
     assert_int_equal(fill(0), 40);
     sim_run(sim, 500);
     const uint64_t system_end = play_log_end(&play, 0, GROUP_SYSTEM);
@@ -207,7 +206,7 @@ TEST(returned_join_slots_survive_snapshots_and_a_restart)
 
 TEST(a_hunt_with_free_slots_in_other_ranges_is_not_reported_full_in_an_outage)
 {
-    begin_at(0, 4, 16);
+    begin(4, 16);
     sim->silent_group = 3; /* it keeps its two slots */
     for (uint32_t i = 0; i < 14; i++)
         assert_int_equal(join_hunt(PLAY_HUNT, 0), STATUS_OK);
@@ -280,26 +279,4 @@ TEST(joins_that_wait_for_slots_do_not_delay_those_of_another_hunt)
     sim_run(sim, 500);
     assert_int_equal(sim->answer_request_id, request_id);
     assert_int_equal(sim->answer.done.status, STATUS_OK);
-}
-
-TEST(at_a_level_without_returned_slots_a_lowered_limit_is_divided_exactly)
-{
-    begin_at(LEVEL_RETURNED_SLOTS - 1, 16, 200);
-    set_max(12);
-    assert_int_equal(fill_every_range(), 12);
-}
-
-TEST(a_limit_that_was_lowered_before_the_upgrade_becomes_exact)
-{
-    begin_at(LEVEL_RETURNED_SLOTS - 1, 16, 200);
-    join_some(9);
-    set_max(12);
-    play_power_off(&play);
-    for (uint32_t node = 0; node < 3; node++)
-        sim->nodes[node].knows = 0;
-    play_power_on(&play);
-    SIM_POLL(sim, cluster_level(core(0)) >= LEVEL_RETURNED_SLOTS, 60000, 10);
-    sim_run(sim, 100);
-    assert_int_equal(fill(ANY_RANGE), 3);
-    assert_int_equal(fill_every_range(), 0);
 }

@@ -492,17 +492,15 @@ static uint32_t versions_waiting_in_range(void)
     return cluster_range_state(core(0), 0)->coming_count;
 }
 
-/* Tries more versions than a range can hold, all in one epoch. Returns how many were accepted. */
-static uint32_t publish_in_a_loop_beside_other_hunts(uint32_t level)
+/* Tries more versions than a range can hold, all in one epoch. */
+TEST(a_publishing_loop_blocks_no_other_hunt)
 {
-    uint32_t accepted = 0;
-    sim_init_at(sim, level, 3, 2, EPOCH_MS_MAX);
+    sim_init(sim, 3, 2, EPOCH_MS_MAX);
     create_hunts(3);
     assert_ok(request(ADMINS, PAUSE));
     const uint64_t epoch = sim_epoch(sim);
     for (uint32_t i = 0; i < COMING_MAX + 10; i++)
-        accepted += publish(GREEDY, 1)->status == STATUS_OK;
-    const struct sim_defined last = sim->defined;
+        assert_ok(publish(GREEDY, 1));
     assert_ok(publish(HONEST, 1));
     assert_ok(request(ADMINS, RESUME));
     assert_int_equal(sim->defined.missing_count, 0);
@@ -510,34 +508,6 @@ static uint32_t publish_in_a_loop_beside_other_hunts(uint32_t level)
     assert_ok(await_reply());
     assert_int_equal(sim->defined.missing_count, 0);
     assert_int_equal(sim_epoch(sim), epoch);
-    sim->defined = last;
-    return accepted;
-}
-
-TEST(a_publishing_loop_blocks_no_other_hunt)
-{
-    assert_int_equal(publish_in_a_loop_beside_other_hunts(0), COMING_MAX + 10);
     sim_run(sim, 200);
     assert_int_equal(versions_waiting_in_range(), 4); /* one each, and the tombstone */
-}
-
-TEST(a_publishing_loop_is_stopped_in_time_with_two_phase_rollouts)
-{
-    assert_int_equal(publish_in_a_loop_beside_other_hunts(SIM_TWO_PHASE),
-                     ORGANISER_VERSIONS_MAX - 1);
-    assert_limit(&sim->defined, ORGANISER_LIMIT_VERSIONS);
-}
-
-TEST(with_two_phase_rollouts_a_resume_costs_the_definition)
-{
-    sim_init_empty(sim, 1, 2, 1000);
-    sim->nodes[0].knows = SIM_TWO_PHASE;
-    sim->caps.organiser_bytes = 3 * ORGANISER_HUNT_BYTES_MAX;
-    sim_found(sim, 1);
-    create_hunts(1);
-    assert_ok(publish(GREEDY, LARGEST));
-    assert_ok(request(GREEDY, PAUSE));
-    assert_ok(request(GREEDY, RESUME));
-    assert_ok(request(GREEDY, PAUSE));
-    assert_limit(request(GREEDY, RESUME), ORGANISER_LIMIT_BYTES);
 }

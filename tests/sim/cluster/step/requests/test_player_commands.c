@@ -308,21 +308,6 @@ TEST(a_retried_erasure_spares_a_new_player_with_the_same_id)
     play_fini(&play);
 }
 
-TEST(player_commands_are_rejected_at_an_older_level)
-{
-    sim_init_old(sim, NODES, RANGES, EPOCH_MS);
-    play_begin(&play, play_hunt(SUPPLY));
-    const uint64_t digest = engine_digest(play_leading(&play, 0));
-    for (uint32_t node = 0; node < NODES; node++) {
-        send_name(node, 0, 0, "Anna");
-        (void)answered(0);
-        assert_int_equal(sim->answer.status, STATUS_UNSUPPORTED);
-    }
-    sim_run(sim, SOON_MS);
-    assert_true(engine_digest(play_leading(&play, 0)) == digest);
-    play_fini(&play);
-}
-
 TEST(commands_beyond_the_cap_are_rejected)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);

@@ -397,13 +397,3 @@ TEST(the_cluster_secret_is_shared_and_stable)
         assert_memory_equal(system_state_secret(cluster_system(core(node))), secret, sizeof secret);
     play_fini(&play);
 }
-
-TEST(joins_are_rejected_at_an_older_level)
-{
-    sim_init_old(sim, NODES, RANGES, EPOCH_MS);
-    play_begin(&play, play_hunt(1));
-    send_entry(0, &play.players[0][0], "");
-    assert_int_equal(answered(0)->status, STATUS_UNSUPPORTED);
-    assert_null(system_state_secret(cluster_system(core(0))));
-    play_fini(&play);
-}
