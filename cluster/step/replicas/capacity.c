@@ -7,11 +7,10 @@
 #include "cluster/step/state.h"
 
 /* Any record raises a range's level, but a full range gets none until its epoch ends: its leader
- * rejects new players without proposing them. So a level that is too low counts too. */
+ * rejects new players without proposing them. So a range whose level is still too low after a
+ * migration counts too. */
 static bool is_behind(const struct cluster *cluster, const struct range_replica *local)
 {
-    if (cluster_level(cluster) < LEVEL_CAPACITY)
-        return false;
     if (range_state_level(local->state) < LEVEL_CAPACITY &&
         engine_players(range_state_engine(local->state)) > 0)
         return true;

@@ -213,30 +213,10 @@ static bool reconfigure(struct cluster *cluster, struct group *group, const stru
 
 /* --- Leaders ---------------------------------------------------------------------------------- */
 
-/* Up to level 2, each voter leads a contiguous share of the ranges, in member order. */
-static const struct replica *first_in_turn(const struct cluster *cluster,
-                                           const struct group_view *view, uint32_t range)
-{
-    const uint32_t ranges = cluster_settings(cluster)->ranges;
-    const uint32_t wanted = (uint32_t)((uint64_t)range * voters_of(view) / ranges);
-    for (uint32_t i = 0; i < view->replica_count; i++) {
-        uint32_t before = 0;
-        for (uint32_t j = 0; j < view->replica_count; j++)
-            before += view->replicas[j].role == REPLICA_VOTER &&
-                      system_state_member_index(cluster->system, view->replicas[j].node) <
-                          system_state_member_index(cluster->system, view->replicas[i].node);
-        if (before == wanted && view->replicas[i].role == REPLICA_VOTER)
-            return &view->replicas[i];
-    }
-    return NULL;
-}
-
 /* Returns NULL if any replica may lead. */
 static const struct replica *preferred_leader(const struct cluster *cluster,
                                               const struct group_view *view, uint32_t range)
 {
-    if (cluster_level(cluster) < LEVEL_MOVES)
-        return first_in_turn(cluster, view, range);
     const struct placed_replica *leader =
         placement_leader(system_state_placement(cluster->system), range);
     for (uint32_t i = 0; i < view->replica_count && leader != NULL; i++) {

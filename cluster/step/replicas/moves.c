@@ -71,7 +71,6 @@ static void report_group(struct cluster *cluster, const struct local_replica *re
         if (reshape_is_out(&view, number))
             report(cluster, MESSAGE_LEFT, replica->number, number);
         else if (!placement_is_known_voter(&placed->list[i]) &&
-                 cluster_level(cluster) >= LEVEL_MORE_REPLICAS &&
                  can_vote(replica->group, &view, number))
             report(cluster, MESSAGE_PROMOTED, replica->number, number);
     }
@@ -85,8 +84,7 @@ void moves_tick(struct cluster *cluster)
     const bool led = system != NULL && group_leader_node(system->group) != 0;
     if (system == NULL || (led && cluster_settings(cluster) != NULL) || moves->led_ms == 0)
         moves->led_ms = now_ms;
-    if (cluster_settings(cluster) == NULL || cluster_level(cluster) < LEVEL_MOVES ||
-        now_ms < moves->report_ms)
+    if (cluster_settings(cluster) == NULL || now_ms < moves->report_ms)
         return;
     moves->report_ms = now_ms + REPORT_MS;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
@@ -115,7 +113,6 @@ void moves_received(struct cluster *cluster, const struct message *message)
     const struct settings *settings = cluster_settings(cluster);
     const struct local_replica *system = cluster->system_replica;
     if (settings == NULL || system == NULL ||
-        cluster_level(cluster) < (promoted ? LEVEL_MORE_REPLICAS : LEVEL_MOVES) ||
         (about->group >= settings->ranges && about->group != GROUP_SYSTEM))
         return;
     if (!group_leads(system->group)) {
@@ -233,15 +230,12 @@ void moves_begin(struct cluster *cluster)
 
 /* --- An orphaned system replica --------------------------------------------------------------- */
 
-/* The level may be unknown after a start, so the directory's mark is used. At any level, a replica
- * that was empty at the start hears its leader but has no address to reply to, so one that lacks
- * the settings counts too. */
+/* A replica that was empty at the start hears its leader but has no address to reply to, so one
+ * that lacks the settings counts too. */
 bool moves_system_replica_isolated(const struct cluster *cluster)
 {
     const struct moves *moves = &cluster->moves;
-    return cluster->system_replica != NULL &&
-           (cluster->levels.marked >= LEVEL_MOVES || cluster_settings(cluster) == NULL) &&
-           moves->led_ms != 0 &&
+    return cluster->system_replica != NULL && moves->led_ms != 0 &&
            cluster_now_ms(cluster) - moves->led_ms >=
                timeouts_extend(&cluster->timeouts, LOST_MS, TIMEOUTS_FAILOVER_TRIPS);
 }

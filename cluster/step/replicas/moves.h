@@ -1,6 +1,5 @@
 /* cluster/step/replicas/moves.h -- The last phase of a move: recording that a replica has left its
- * group, and deleting its data. Requires LEVEL_MOVES. After a group's leader has removed a replica
- * (grow.h):
+ * group, and deleting its data. After a group's leader has removed a replica (grow.h):
  *
  *   LEFT   that leader reports the removal to the system group's leader
  *   GONE   the system group's leader proposes it

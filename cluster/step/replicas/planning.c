@@ -161,7 +161,7 @@ static void look_at_sizes(struct cluster *cluster, struct plan_nodes *nodes)
         nodes->bytes[range] = range_sizes_get(cluster, range);
 }
 
-/* Up to level 2, and with single-voter groups, replicas are only ever added. */
+/* With single-voter groups, replicas are only ever added. */
 static uint32_t add_replicas(struct placement *placement, const struct plan_nodes *nodes,
                              uint32_t replicas, struct plan_step *ret_steps, uint32_t steps_max)
 {
@@ -189,7 +189,7 @@ static uint32_t next_steps(struct cluster *cluster, const struct plan_nodes *nod
     const uint32_t steps_max = caps_or(cluster->config.caps.plan_steps, STEPS_AT_ONCE);
     struct placement *planned = arena_alloc(&cluster->arena, sizeof *planned);
     placement_copy(planned, system_state_placement(cluster->system));
-    return cluster_level(cluster) >= LEVEL_MOVES && replicas >= MOVED_REPLICAS_MIN
+    return replicas >= MOVED_REPLICAS_MIN
                ? plan_round(planned, nodes, replicas, ret_steps, steps_max)
                : add_replicas(planned, nodes, replicas, ret_steps, steps_max);
 }
@@ -263,8 +263,7 @@ static void wait(struct cluster *cluster, const struct plan_nodes *nodes)
         planning->warn_ms = planning->look_ms = now_ms + WAITS_MS;
         planning->waits_for[0] = '\0';
     }
-    if (now_ms < planning->look_ms || cluster_level(cluster) < LEVEL_MOVES ||
-        replicas < MOVED_REPLICAS_MIN)
+    if (now_ms < planning->look_ms || replicas < MOVED_REPLICAS_MIN)
         return;
     struct plan_wait found;
     plan_waits(placement, nodes, replicas, &found);

@@ -2,8 +2,8 @@
  * the steps that system/plan.h picks until replicas and leaders are balanced over the live members:
  *
  *   ADD_REPLICA  add a replica on a node
- *   LEAVE        remove a replica (from level 3)
- *   LEAD         choose the preferred leader (from level 3)
+ *   LEAVE        remove a replica
+ *   LEAD         choose the preferred leader
  *
  * Leaders gather in the preferred zone, if one is set. A node there that is down or has a skewed
  * clock leads again only after it has been healthy for a while, so that leaders do not flap.
@@ -11,8 +11,8 @@
  * Only a limited number of bytes moves at a time (range_sizes.h). The placement in the log is the
  * only state of a move, so a new leader continues from what it finds.
  *
- * A replica on a long-dead node is replaced; up to level 2 it also stays in the group. Moves that
- * are stalled for long are reported in the log. */
+ * A replica on a long-dead node is replaced. Moves that are stalled for long are reported in the
+ * log. */
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_PLANNING_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_PLANNING_H
 

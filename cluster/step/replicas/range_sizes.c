@@ -56,8 +56,7 @@ static void store(struct cluster *cluster, const struct range_sizes_message *rep
 void range_sizes_refresh(struct cluster *cluster)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (cluster_level(cluster) < LEVEL_RANGE_SIZES || now_ms < cluster->range_sizes.poll_ms ||
-        !cluster_has_capacity(cluster))
+    if (now_ms < cluster->range_sizes.poll_ms || !cluster_has_capacity(cluster))
         return;
     cluster->range_sizes.poll_ms = now_ms + POLL_MS;
     const struct range_sizes_message own = measure(cluster);

@@ -1,7 +1,6 @@
 /* cluster/step/replicas/range_sizes.h -- The sizes of the ranges, by which the system group's
  * leader limits concurrent moves (system/plan.h). While replicas are moving, it polls the members
- * with RANGE_SIZES, and each responds for the ranges that it leads. Requires LEVEL_RANGE_SIZES;
- * below it, no size is known. */
+ * with RANGE_SIZES, and each responds for the ranges that it leads. */
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_RANGE_SIZES_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_RANGE_SIZES_H
 

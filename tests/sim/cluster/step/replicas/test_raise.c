@@ -52,14 +52,15 @@ static bool votes_among_five(uint32_t node)
     return true;
 }
 
-/* Level 0 is the newest. */
+/* Founds the cluster at this level; 0: the newest. */
 static void begin(uint32_t nodes, uint32_t level)
 {
     memset(&play, 0, sizeof play);
     sim_init_empty(sim, nodes, RANGES, EPOCH_MS);
     sim->settings.founding_replicas = 3;
     sim->settings.replace_after_ms = REPLACE_MS;
-    found_three_and_join(level);
+    sim->founding_level = level;
+    found_three_and_join(0);
     sim_run(sim, 5000);
     SIM_POLL(sim, have_voters(3) && all_say(1), PATIENCE_MS, 10);
 }
@@ -97,12 +98,17 @@ TEST(replicas_can_only_rise_to_an_odd_number_up_to_the_number_of_members)
     assert_int_equal(cluster_replicas(core(sim_leader(sim, GROUP_SYSTEM))), 5);
 }
 
-TEST(a_cluster_of_the_previous_level_can_raise_its_replicas_after_its_upgrade)
+/* The first level's placement has neither voters nor leaders. */
+TEST(a_migrated_cluster_completes_its_placement_and_can_raise_its_replicas)
 {
-    begin(5, LEVEL_MORE_REPLICAS - 1);
-    assert_int_equal(set_replicas(5), STATUS_UNSUPPORTED);
-    sim_upgrade_all(sim);
-    SIM_POLL(sim, cluster_level(core(0)) == LEVEL_MORE_REPLICAS && all_say(1), PATIENCE_MS, 10);
+    begin(5, LEVEL_FIRST);
+    const struct placement *placement = system_state_placement(system_of(0));
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++) {
+        const struct placed *placed = &placement->groups[group_index];
+        for (uint32_t i = 0; i < placed->count; i++)
+            assert_true(placement_is_known_voter(&placed->list[i]));
+        assert_true(group_index == RANGES || placement_leader(placement, group_index) != NULL);
+    }
     assert_int_equal(set_replicas(5), STATUS_OK);
     SIM_POLL(sim, all_say(2), PATIENCE_MS, 10);
     sim_off(sim, 0);

@@ -74,8 +74,8 @@ static void await_balance(void)
     }
 }
 
-/* Founds a cluster on three nodes that support this level; 0: the newest. */
-static void begin(uint32_t ranges, uint32_t level)
+/* Founds a cluster on three nodes. */
+static void begin(uint32_t ranges)
 {
     memset(&seen, 0, sizeof seen);
     sim_init_empty(sim, NODES, ranges, EPOCH_MS);
@@ -83,8 +83,6 @@ static void begin(uint32_t ranges, uint32_t level)
     sim->settings.replace_after_ms = 600000;
     sim->spread_after_ms = SPREAD_AFTER_MS;
     sim->fate = fate;
-    for (uint32_t node = 0; node < NODES; node++)
-        sim->nodes[node].knows = level;
     sim_found(sim, 3);
     sim_settle(sim);
 }
@@ -101,7 +99,7 @@ TEST(small_ranges_move_together_up_to_the_limit)
 {
     enum { RANGES = 150 };
     static_assert(RANGES > PLAN_MOVES_MAX, "the limit is reached");
-    begin(RANGES, 0);
+    begin(RANGES);
     const uint64_t before = placement()->next_number;
     grow();
     await_balance();
@@ -116,7 +114,7 @@ TEST(small_ranges_move_together_up_to_the_limit)
 
 TEST(ranges_with_large_hunts_move_fewer_at_a_time)
 {
-    begin(18, 0);
+    begin(18);
     size_t bytes = 0;
     for (uint32_t hunt = 0; hunt < 8; hunt++) {
         struct definition *definition = wide_hunt(hunt, 0);
@@ -134,7 +132,7 @@ TEST(ranges_with_large_hunts_move_fewer_at_a_time)
 TEST(senders_of_snapshots_back_off_and_send_each_once)
 {
     enum { RANGES = 24, SENDERS = 3 };
-    begin(RANGES, 0);
+    begin(RANGES);
     play_define(&play, wide_hunt(0, 0));
     for (uint32_t node = SENDERS; node < NODES; node++)
         sim->nodes[node].full = true;
@@ -153,7 +151,7 @@ TEST(senders_of_snapshots_back_off_and_send_each_once)
 
 TEST(a_follower_passes_on_the_report_of_a_removed_replica)
 {
-    begin(1, 0);
+    begin(1);
     const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     const struct message left = {.kind = MESSAGE_LEFT, .left = {.replica = 1000}};
     const struct cluster_event event = {
@@ -167,7 +165,7 @@ TEST(a_follower_passes_on_the_report_of_a_removed_replica)
 /* A new leader of an idle range needs an entry of its term before it can transfer leadership. */
 TEST(a_restarted_node_leads_its_share_of_idle_ranges_at_the_first_rebalance)
 {
-    begin(6, 0);
+    begin(6);
     play_run_to_epoch(&play, sim_epoch(sim) + 1);
     sim_run(sim, 500);
     sim_off(sim, 1);
@@ -180,18 +178,9 @@ TEST(a_restarted_node_leads_its_share_of_idle_ranges_at_the_first_rebalance)
     assert_int_equal(2, led);
 }
 
-TEST(four_ranges_move_at_a_time_at_a_level_without_range_sizes)
-{
-    begin(12, LEVEL_RANGE_SIZES - 1);
-    grow();
-    await_balance();
-    assert_int_equal(PLAN_LARGE_MOVES_MAX, seen.moving_max);
-    assert_int_equal(0, seen.sizes);
-}
-
 TEST(many_moves_finish_despite_losses_and_restarts)
 {
-    begin(48, 0);
+    begin(48);
     seen.loses = 3;
     grow();
     for (uint32_t ms = 0; count_moving() < 24; ms += 10) {

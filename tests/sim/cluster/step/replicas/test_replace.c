@@ -610,12 +610,11 @@ TEST(a_voter_and_the_learner_that_replaces_it_cannot_both_be_excluded)
     play_fini(&play);
 }
 
-/* The founder dies when the system group has three voters, but range 0 has not been copied yet.
- * Level 0 is the newest. */
-static void lose_the_only_copy(uint32_t level)
+/* The founder dies when the system group has three voters, but range 0 has not been copied yet. */
+static void lose_the_only_copy(void)
 {
     memset(&play, 0, sizeof play);
-    sim_init_alone_at(sim, level, NODES, 3, RANGES, EPOCH_MS);
+    sim_init_alone(sim, NODES, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(3));
     claim_all(1);
     sim->silent_group = 0;
@@ -629,10 +628,10 @@ static void lose_the_only_copy(uint32_t level)
     sim_run(sim, 1500);
 }
 
-static void the_only_copy_stays(uint32_t level, enum status first_answer)
+TEST(the_only_copy_is_not_removed_in_favour_of_empty_replicas)
 {
-    lose_the_only_copy(level);
-    assert_int_equal(first_answer, roster_order(&play, 0, MEMBER_STATE_REMOVED, false));
+    lose_the_only_copy();
+    assert_int_equal(STATUS_FULL, roster_order(&play, 0, MEMBER_STATE_REMOVED, false));
     sim_run(sim, 5000);
     assert_int_equal(STATUS_FULL, roster_order(&play, 0, MEMBER_STATE_REMOVED, false));
     sim_restart(sim, 0);
@@ -641,54 +640,16 @@ static void the_only_copy_stays(uint32_t level, enum status first_answer)
     play_fini(&play);
 }
 
-TEST(the_only_copy_is_not_removed_in_favour_of_empty_replicas)
-{
-    the_only_copy_stays(0, STATUS_FULL);
-}
-
-/* Such a placement does not say who votes, so the answer is "retry" until the range is overdue. */
-TEST(the_only_copy_is_not_removed_at_a_level_that_records_no_voters)
-{
-    the_only_copy_stays(LEVEL_MORE_REPLICAS - 1, STATUS_NOT_LEADER);
-}
-
 /* As when the founder restarts without its volume. */
 TEST(the_only_copy_is_not_replaced_by_an_empty_namesake)
 {
-    lose_the_only_copy(0);
+    lose_the_only_copy();
     const uint64_t founder = sim->members[0].id;
     sim_replace_disk(sim, 0);
     sim_join(sim, 0, 1);
     sim_run(sim, REPLACED_MS);
     assert_non_null(system_state_find_member(cluster_system(core(1)), founder));
     assert_non_null(strstr(sim->error, "does not take this node in"));
+    assert_non_null(strstr(sim->error, "ranges have no quorum without the old data"));
     play_fini(&play);
-}
-
-/* The members support LEVEL_JOIN_REASONS but have not risen to it, so the namesake's level decides
- * which refusal it gets. */
-static void namesake_is_refused(uint32_t level, const char *reason)
-{
-    lose_the_only_copy(LEVEL_JOIN_REASONS - 1);
-    for (uint32_t node = 1; node <= 2; node++) {
-        sim->nodes[node].knows = LEVEL_JOIN_REASONS;
-        sim_restart(sim, node);
-    }
-    sim_replace_disk(sim, 0);
-    sim->nodes[0].knows = level;
-    sim_join(sim, 0, 1);
-    sim_run(sim, REPLACED_MS); /* until the founder counts as dead, the name is merely taken */
-    assert_non_null(strstr(sim->error, reason));
-    play_fini(&play);
-}
-
-TEST(a_namesake_is_told_that_ranges_need_the_old_data)
-{
-    namesake_is_refused(LEVEL_JOIN_REASONS, "ranges have no quorum without the old data");
-}
-
-/* Its program would report the newer status as the member limit. */
-TEST(a_namesake_of_level_13_is_told_that_its_name_is_taken)
-{
-    namesake_is_refused(LEVEL_JOIN_REASONS - 1, "another member has the same name");
 }

@@ -190,7 +190,6 @@ TEST(a_node_with_a_wrong_clock_yields_leadership_to_another_in_its_zone)
     await_leaders("0606");
 }
 
-/* A joining node sends its zone only once it knows the cluster's level. */
 TEST(the_zone_of_a_ready_node_is_known)
 {
     const char *reason;
