@@ -1,8 +1,7 @@
-/* tests/unit/cluster/hunt/quiz.h -- A stage with questions, at the level of named claims. */
+/* tests/unit/cluster/hunt/quiz.h -- A stage with questions. */
 #ifndef CAIRN_TESTS_UNIT_CLUSTER_HUNT_QUIZ_H
 #define CAIRN_TESTS_UNIT_CLUSTER_HUNT_QUIZ_H
 
-#include "cluster/values/levels.h"
 #include "proto/answer_code.h"
 #include "tests/unit/cluster/hunt/stage.h"
 
@@ -41,8 +40,7 @@ static inline struct treasure *quiz_init(struct quiz *quiz)
     stage_init(stage, QUIZ_TREASURES);
     engine_free(stage->engine);
     stage->engine = quiz_engine();
-    stage->level = LEVEL_QUESTIONS;
-    (void)engine_raise(stage->engine, stage->level, 0, 0);
+    stage_set_level(stage, LEVEL_NEWEST);
     assert_int_equal(code_set(&stage->definition.join.code, "JOIN", 4), STATUS_OK);
     for (uint16_t i = 0; i < QUIZ_TREASURES; i++) {
         stage->treasures[i].placeless = true;

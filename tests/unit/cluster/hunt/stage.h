@@ -8,6 +8,7 @@
 
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine.h"
+#include "cluster/values/levels.h"
 #include "tests/lib/engine_checks.h"
 #include "tests/lib/test.h"
 
@@ -26,8 +27,15 @@ struct stage {
     uint64_t hlc;
     uint64_t log_index;
     uint32_t version;
-    uint32_t level; /* 0: LEVEL_FIRST */
+    uint32_t level; /* LEVEL_NEWEST, unless a test of an older rule sets another */
 };
+
+/* Sets the level of the engine and of later entries. Only an unused engine can go back. */
+static inline void stage_set_level(struct stage *stage, uint32_t level)
+{
+    stage->level = level;
+    stage->hlc = engine_raise(stage->engine, level, stage->hlc, stage->log_index);
+}
 
 /* Treasure i is named "t<i>", is at (1000 i, 0), has radius 10 and is worth 100 + i. */
 static inline void stage_init_limited(struct stage *stage, uint16_t treasures, uint32_t players_max,
@@ -41,6 +49,7 @@ static inline void stage_init_limited(struct stage *stage, uint16_t treasures, u
     stage->engine = engine_new(&config);
     assert_non_null(stage->engine);
     stage->log_index = 100;
+    stage_set_level(stage, LEVEL_NEWEST);
     stage->definition.treasures = stage->treasures;
     stage->definition.treasure_count = treasures;
     for (uint16_t i = 0; i < treasures; i++) {

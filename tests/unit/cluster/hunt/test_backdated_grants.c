@@ -19,8 +19,6 @@ static struct treasure *prepare(void)
 {
     static struct treasure_tip tip = {.text = "Half of a hundred", .cost = 7};
     struct treasure *treasures = quiz_init(&quiz);
-    quiz.stage.level = LEVEL_AS_OF;
-    (void)engine_raise(quiz.stage.engine, LEVEL_AS_OF, 0, 0);
     for (int i = QUESTION; i <= PRIZE; i++) {
         treasures[i].points = 100;
         treasures[i].decay_points = 1;
@@ -394,13 +392,6 @@ TEST(a_back_ends_player_gets_a_prize_only_after_the_end)
 
 /* --- Gifts, and who came next ----------------------------------------------------------------- */
 
-static void prepare_gifts(void)
-{
-    prepare();
-    quiz.stage.level = LEVEL_GIFTS;
-    (void)engine_raise(quiz.stage.engine, LEVEL_GIFTS, 0, 0);
-}
-
 static struct engine_corrected give(uint8_t player, uint16_t index)
 {
     const struct correction gift = {
@@ -447,7 +438,7 @@ static struct result sell_out(void)
 
 TEST(a_free_unit_can_be_given_to_a_player_who_never_claimed_it)
 {
-    prepare_gifts();
+    prepare();
     const struct result won = sell_out();
     (void)quiz_answer(&quiz, SECOND, OTHER, "50");
     (void)quiz_answer(&quiz, THIRD, OTHER, "50");
@@ -482,7 +473,7 @@ TEST(a_free_unit_can_be_given_to_a_player_who_never_claimed_it)
 
 TEST(a_gift_that_has_not_won_displaces_none_of_a_players_16_decisions)
 {
-    prepare_gifts();
+    prepare();
     stage_activate(&quiz.stage);
     (void)quiz_answer(&quiz, SECOND, OTHER, "50");
     for (int key = 'a'; key < 'a' + ENGINE_NOTICES_MAX; key++)
@@ -498,7 +489,7 @@ TEST(a_gift_that_has_not_won_displaces_none_of_a_players_16_decisions)
 
 TEST(only_a_players_first_right_answer_to_a_sold_out_prize_is_kept)
 {
-    prepare_gifts();
+    prepare();
     const struct result won = sell_out();
     assert_int_equal(answer_at(12, THIRD, PRIZE, "49").outcome, OUTCOME_SOLD_OUT);
     assert_int_equal(quiz_tip(&quiz, THIRD, PRIZE, 1).outcome, OUTCOME_SOLD_OUT);
@@ -520,7 +511,7 @@ TEST(only_a_players_first_right_answer_to_a_sold_out_prize_is_kept)
 
 TEST(a_range_keeps_the_first_16_sold_out_claims_of_a_prize)
 {
-    prepare_gifts();
+    prepare();
     (void)sell_out();
     for (uint8_t player = QUIZ_PLAYERS - 1; player > WINNER; player--)
         assert_int_equal(quiz_answer(&quiz, player, PRIZE, "50").outcome, OUTCOME_SOLD_OUT);
@@ -535,6 +526,7 @@ TEST(a_range_keeps_the_first_16_sold_out_claims_of_a_prize)
 TEST(below_level_14_no_sold_out_claim_is_kept)
 {
     prepare();
+    stage_set_level(&quiz.stage, LEVEL_GIFTS - 1);
     (void)sell_out();
     assert_int_equal(quiz_answer(&quiz, SECOND, PRIZE, "50").outcome, OUTCOME_SOLD_OUT);
     assert_string_equal(list_sold_out(), "");

@@ -9,8 +9,6 @@
 static void begin(struct stage *stage, uint16_t treasures)
 {
     stage_init(stage, treasures);
-    stage->level = 3;
-    assert_true(engine_raise(stage->engine, 3, 0, 0) == 0);
     stage_activate(stage);
 }
 

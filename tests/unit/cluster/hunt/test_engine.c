@@ -257,9 +257,10 @@ TEST(the_highest_seqs_can_be_reached_only_in_bounded_steps)
     stage_fini(&stage);
 }
 
-/* Uses some low seqs and then the last sixteen, which release 0.1.0 accepted. */
+/* Uses some low seqs and then the last sixteen, which level 1 accepted. */
 static void use_the_last_seqs(struct stage *stage)
 {
+    stage_set_level(stage, LEVEL_FIRST);
     assert_int_equal(stage_click(stage, 1, 1, 0).outcome, OUTCOME_FOUND);
     assert_int_equal(stage_click(stage, 1, 2, NOWHERE).outcome, OUTCOME_NOTHING);
     assert_int_equal(stage_click(stage, 1, SEQ_MAX, 1000).outcome, OUTCOME_FOUND);
@@ -287,7 +288,7 @@ TEST(from_level_2_an_exhausted_window_wraps)
     stage_init(&stage, 5);
     stage_activate(&stage);
     use_the_last_seqs(&stage);
-    stage.level = 2;
+    stage_set_level(&stage, LEVEL_SEQ_RECOVERY);
     assert_int_equal(stage_page(&stage, 1)->last_seq, SEQ_FREE_MAX);
     /* A seq that may have been judged is not judged again; the result says how to continue. */
     assert_int_equal(stage_click(&stage, 1, 2, 2000).outcome, OUTCOME_STALE);
@@ -313,7 +314,7 @@ TEST(actions_from_before_a_seq_wrap_are_not_judged_again)
     stage_init(&stage, 5);
     stage_activate(&stage);
     use_the_last_seqs(&stage);
-    stage.level = 2;
+    stage_set_level(&stage, LEVEL_SEQ_RECOVERY);
     assert_int_equal(stage_click(&stage, 1, SEQ_FREE_MAX + 1, 2000).outcome, OUTCOME_FOUND);
 
     /* Accepted claims are answered from their receipts, whatever their seq. */
@@ -339,12 +340,13 @@ TEST(receipts_from_before_a_seq_wrap_do_not_block_a_player)
 {
     struct stage stage;
     stage_init(&stage, 20);
+    stage_set_level(&stage, LEVEL_FIRST);
     stage_activate(&stage);
     assert_int_equal(stage_click(&stage, 1, SEQ_FREE_MAX + 2, 0).outcome, OUTCOME_FOUND);
     for (uint32_t i = 1; i <= WINDOW_SEQS; i++)
         stage_click(&stage, 1, SEQ_FREE_MAX + i * SEQ_STEP_MAX, NOWHERE);
     assert_int_equal(stage_page(&stage, 1)->last_seq, SEQ_MAX);
-    stage.level = 2;
+    stage_set_level(&stage, LEVEL_SEQ_RECOVERY);
     uint32_t seq = stage_page(&stage, 1)->last_seq + 1;
     assert_int_equal(stage_click(&stage, 1, seq, 1000).outcome, OUTCOME_FOUND);
     const struct result conflict = stage_click(&stage, 1, seq + 1, 2000);

@@ -24,8 +24,6 @@ static void open_hunts(struct stage *stage, bool both)
         stage->treasures[i].taps_count = i % 4 == 1 ? 3 : 0;
         stage->treasures[i].taps_within_ms = i % 4 == 1 ? 60000 : 0;
     }
-    stage->level = 3;
-    assert_true(engine_raise(stage->engine, stage->level, 0, 0) == 0);
     stage_activate(stage);
     const uint64_t epoch = epoch_of(hlc_from_us(stage_us(stage)), STAGE_EPOCH_MS);
     if (both)

@@ -11,12 +11,10 @@ static struct hunt_event decoded[CAPACITY];
 static struct hunt_event_texts texts[CAPACITY];
 
 /* One limited treasure, t0, and two unlimited ones. */
-static void begin(struct stage *stage, uint32_t level)
+static void begin(struct stage *stage)
 {
     stage_init(stage, 3);
-    stage->level = level;
     stage->treasures[0].supply = 1;
-    (void)engine_raise(stage->engine, level, 0, 0);
     stage_activate(stage);
 }
 
@@ -115,7 +113,7 @@ static void play(struct stage *stage)
 TEST(events_are_returned_as_they_happened)
 {
     struct stage stage;
-    begin(&stage, 3);
+    begin(&stage);
     play(&stage);
     struct engine_events events = request(0, CAPACITY);
     assert_string_equal(first_events(&stage, &events), ALL);
@@ -137,7 +135,7 @@ TEST(events_are_returned_as_they_happened)
 TEST(pages_of_any_size_cover_all_events)
 {
     struct stage stage;
-    begin(&stage, 3);
+    begin(&stage);
     play(&stage);
     for (uint32_t capacity = 1; capacity < 12; capacity++) {
         for (uint32_t looks = 1; looks < 4; looks++) {
@@ -163,7 +161,7 @@ TEST(pages_of_any_size_cover_all_events)
 TEST(filters_select_the_events)
 {
     struct stage stage;
-    begin(&stage, 3);
+    begin(&stage);
     play(&stage);
     struct engine_events events = request(0, CAPACITY);
     events.types = UINT32_C(1) << HUNT_EVENT_WON | UINT32_C(1) << HUNT_EVENT_VOIDED;
@@ -181,7 +179,7 @@ TEST(filters_select_the_events)
 TEST(the_newest_events_are_returned_oldest_first)
 {
     struct stage stage;
-    begin(&stage, 3);
+    begin(&stage);
     play(&stage);
     struct engine_events events = request(0, 3);
     engine_last_events(stage.engine, &events);
@@ -198,13 +196,14 @@ TEST(the_newest_events_are_returned_oldest_first)
 TEST(old_wins_keep_the_epoch_that_counted_them)
 {
     struct stage stage;
-    begin(&stage, 1);
+    begin(&stage);
+    stage_set_level(&stage, LEVEL_DECISIONS - 1);
     stage_click(&stage, 1, 1, 0);
     settle(&stage, 1, 1);
     const uint64_t counted = epoch_of(stage.hlc, STAGE_EPOCH_MS);
     stage.us += 5 * STAGE_EPOCH_MS * 1000;
     const uint64_t raised = hlc_from_us(stage_us(&stage));
-    assert_true(engine_raise(stage.engine, 3, raised, 200) > raised);
+    assert_true(engine_raise(stage.engine, LEVEL_DECISIONS, raised, 200) > raised);
     struct engine_events events = request(0, CAPACITY);
     assert_string_equal(first_events(&stage, &events), "pending 1 +0, won 1 +100");
     assert_true(decoded[1].hlc > raised);
@@ -217,8 +216,6 @@ TEST(another_hunts_claims_cost_little)
 {
     struct stage stage;
     stage_init_for(&stage, 3, 3000);
-    stage.level = 3;
-    (void)engine_raise(stage.engine, 3, 0, 0);
     stage_activate(&stage);
     const uint64_t epoch = epoch_of(hlc_from_us(stage_us(&stage)), STAGE_EPOCH_MS);
     assert_int_equal(engine_activate(stage.engine, 7, 1, &stage.definition, epoch), STATUS_OK);

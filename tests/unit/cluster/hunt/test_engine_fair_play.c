@@ -13,8 +13,7 @@ static struct stage stage;
 static void begin(uint32_t players_max, uint32_t level)
 {
     stage_init_for(&stage, 3, players_max);
-    stage.level = level;
-    assert_true(engine_raise(stage.engine, level, 0, 0) == 0);
+    stage_set_level(&stage, level);
     stage.hlc = hlc_from_us(stage_us(&stage));
     stage_activate(&stage);
 }

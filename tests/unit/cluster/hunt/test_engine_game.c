@@ -22,8 +22,6 @@ static void begin(uint16_t treasures)
     static const char id[] = "4be0643f-1d98-573b-97cd-ca98a65347dd";
     assert_int_equal(player_id_parse(&player, id, strlen(id)), STATUS_OK);
     stage_init(&stage, treasures);
-    stage.level = LEVEL_NEWEST;
-    assert_true(engine_raise(stage.engine, stage.level, 0, 0) == 0);
     seq = 0;
 }
 

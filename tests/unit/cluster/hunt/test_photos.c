@@ -31,8 +31,6 @@ static int set_up(void **state)
 {
     (void)state;
     (void)quiz_init(&quiz);
-    stage->level = LEVEL_PHOTOS;
-    (void)engine_raise(stage->engine, stage->level, 0, 0);
     stage->definition.hunt = (struct name){"safari"};
     stage->definition.instance = INSTANCE;
     for (int i = ANYWHERE; i <= GATE; i++) {
@@ -382,7 +380,7 @@ TEST(a_snapshot_has_the_photos_of_its_moment)
     struct engine *engine = stage->engine;
     const uint64_t digest = engine_digest(engine);
     struct engine_restore restore = {.engine = quiz_engine(),
-                                     .level = LEVEL_PHOTOS,
+                                     .level = stage->level,
                                      .ranges = 1,
                                      .last_hlc = stage->hlc,
                                      .last_index = stage->log_index};

@@ -348,17 +348,10 @@ TEST(a_greedy_hunt_leaves_attempts_to_its_neighbour)
     stage_fini(&quiz.stage);
 }
 
-static void raise_to_attempt_limits(void)
-{
-    quiz.stage.level = LEVEL_ATTEMPT_LIMITS;
-    (void)engine_raise(quiz.stage.engine, quiz.stage.level, 0, 0);
-}
-
 TEST(a_hunt_keeps_its_answers_beside_one_that_holds_most_attempts)
 {
     quiz_init(&quiz);
     quiz.stage.definition.keep_answers = true;
-    raise_to_attempt_limits();
     stage_activate(&quiz.stage);
     fill_attempts(STAGE_HUNT + 1, true);
     assert_miss(quiz_answer(&quiz, 1, 0, "51"), false);
@@ -369,7 +362,6 @@ TEST(a_hunt_keeps_its_answers_beside_one_that_holds_most_attempts)
 TEST(the_attempts_of_a_hunt_are_bounded_by_its_players)
 {
     quiz_init(&quiz);
-    raise_to_attempt_limits();
     engine_raise_capacity(quiz.stage.engine, 100000, 100);
     fill_attempts(STAGE_HUNT + 1, false);
     assert_int_equal(rows(), (4096 + 128) / 2);
@@ -382,7 +374,6 @@ TEST(the_attempts_of_a_hunt_are_bounded_by_its_players)
 TEST(optional_answers_leave_space_for_the_attempts_that_the_rules_need)
 {
     quiz_init(&quiz);
-    raise_to_attempt_limits();
     for (uint16_t hunt = 0; hunt < 3; hunt++)
         fill_attempts(hunt, false);
     assert_in_range(rows(), quiz.stage.engine->attempts.capacity * 6 / 7,
@@ -474,8 +465,7 @@ static struct reader *read_back(void)
 /* Ends the hunt a second from now, and lets that second pass. */
 static void end_quiz(uint32_t level)
 {
-    quiz.stage.level = level;
-    (void)engine_raise(quiz.stage.engine, level, quiz.stage.hlc, quiz.stage.log_index);
+    stage_set_level(&quiz.stage, level);
     quiz.stage.us += 1000000;
     quiz.stage.definition.has_closes_at = true;
     quiz.stage.definition.closes_at_ms = (int64_t)(stage_us(&quiz.stage) / 1000);

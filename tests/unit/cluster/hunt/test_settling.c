@@ -540,8 +540,7 @@ static uint32_t count_candidates_at(uint32_t level)
 {
     struct play play;
     play_init(&play, 1);
-    play.stage.level = level;
-    (void)engine_raise(play.stage.engine, level, 0, 0);
+    stage_set_level(&play.stage, level);
     play.stage.treasures[0].supply = 3;
     stage_activate(&play.stage);
     next_epoch(&play);
@@ -766,7 +765,7 @@ static void assert_emoji_counters(uint32_t level, uint32_t counters)
 {
     struct play play;
     play_init(&play, 1);
-    (void)engine_raise(play.stage.engine, level, 0, 0);
+    stage_set_level(&play.stage, level);
     play.stage.definition.emoji_count = 5;
     for (uint32_t i = 0; i < 5; i++)
         play.stage.definition.emoji[i] = numbered_emoji(i);

@@ -100,6 +100,7 @@ TEST(a_new_player_costs_only_if_an_index_doubles)
     engine_free(stage->engine);
     stage->engine = engine_new(&(struct engine_config){
         .players_max = PLAYERS, .receipts_max = PLAYERS, .epoch_ms = STAGE_EPOCH_MS});
+    stage_set_level(stage, LEVEL_NEWEST);
     stage_activate(stage);
     (void)engine_collect_work(stage->engine);
     uint64_t costly = 0, highest = 0;
