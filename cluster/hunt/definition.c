@@ -95,14 +95,13 @@ void *definition_array(struct definition *definition, uint16_t count, size_t ite
     return memset(block->bytes + start, 0, size);
 }
 
-/* Returns the key with the highest level above `found`'s that the owner sets, or else `found`. */
+/* Returns the first key of the highest level above `found`'s that the owner sets, or else `found`.
+ */
 static const struct hunt_key *newer_key(const struct hunt_key *found, const struct hunt_key *keys,
                                         const void *owner)
 {
-    const uint32_t floor = found->level;
     for (const struct hunt_key *key = keys; key->path != NULL; key++) {
-        if (key->level > floor && hunt_key_is_set(key, owner) &&
-            (key->level != found->level ? key->level > found->level : key->rank > found->rank))
+        if (key->level > found->level && hunt_key_is_set(key, owner))
             found = key;
     }
     return found;
@@ -117,43 +116,29 @@ bool treasure_delays_tips(const struct treasure *treasure)
     return false;
 }
 
-/* Names what needs LEVEL_TIMED_STATIONS although no key of that level is set, or returns NULL. */
-static const char *timed_feature(const struct treasure *treasure)
+/* Returns true if a value needs LEVEL_TIMED_STATIONS, although its key is older. */
+static bool has_timed_value(const struct treasure *treasure)
 {
-    if (treasure->has_window && treasure->window_to_ms == 0)
-        return "a `window` without `to`";
-    if (treasure->requires_count > REQUIRES_MAX_EARLIER)
-        return "`requires` with more than 16 ids";
-    return treasure_delays_tips(treasure) ? "a tip's `delay_ms`" : NULL;
+    return (treasure->has_window && treasure->window_to_ms == 0) ||
+           treasure->requires_count > REQUIRES_MAX_EARLIER || treasure_delays_tips(treasure);
 }
 
 struct definition_feature definition_feature(const struct definition *definition)
 {
     static const struct hunt_key any = {.path = "hunt", .type = KEY_NAME, .level = LEVEL_FIRST};
-    static const struct hunt_key hashed = {.path = "route.starts",
-                                           .level = LEVEL_HASHED_STARTS,
-                                           .feature = "a hashed id in `route.starts`"};
+    static const struct hunt_key hashed = {.path = "route.starts", .level = LEVEL_HASHED_STARTS};
+    static const struct hunt_key timed = {.path = "treasures", .level = LEVEL_TIMED_STATIONS};
     const struct hunt_key *const own =
         newer_key(definition->route.hashed ? &hashed : &any, hunt_keys, definition);
     const struct hunt_key *key = own;
-    struct hunt_key timed = {.path = "treasures", .level = LEVEL_TIMED_STATIONS};
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         key = newer_key(key, treasure_keys, &definition->treasures[i]);
-        if (key->level < timed.level) {
-            timed.feature = timed_feature(&definition->treasures[i]);
-            key = timed.feature != NULL ? &timed : key;
-        }
+        if (key->level < timed.level && has_timed_value(&definition->treasures[i]))
+            key = &timed;
     }
     struct definition_feature feature = {key->level, key == own ? key->path : "treasures", ""};
-    const char *value = key->type == KEY_FLAG && key->fallback ? "false"
-                        : key->type == KEY_WORD                ? key->words[1]
-                                                               : NULL;
-    if (key->feature != NULL)
-        (void)snprintf(feature.what, sizeof feature.what, "%s", key->feature);
-    else if (value != NULL)
-        (void)snprintf(feature.what, sizeof feature.what, "`%s: %s`", key->path, value);
-    else
-        (void)snprintf(feature.what, sizeof feature.what, "`%s`", key->path);
+    (void)snprintf(feature.what, sizeof feature.what, "`%s%s`", key->path,
+                   key->type == KEY_FLAG && key->fallback ? ": false" : "");
     return feature;
 }
 

@@ -55,9 +55,7 @@ struct hunt_key {
     bool always;    /* printed even if it has its default */
     bool display;   /* for pages only: it has no field, but is packed (node/hunts/hunt_display.h) */
     uint32_t level; /* needed if the key is set (values/levels.h); 0: any */
-    const char *feature; /* its name in the error for that level, unless the path will do */
-    uint8_t rank;        /* that error names the highest of a level's keys, or the first */
-    uint8_t pass;        /* keys are parsed pass by pass, which orders the faults of one line */
+    uint8_t pass;   /* keys are parsed pass by pass, which orders the faults of one line */
     const char *summary; /* if set, a dry run has the key; cairnctl's line, with {} for the value */
     const char *schema;  /* OpenAPI's for the value or its items, unless the type implies it */
     const char *help;    /* Markdown for the manual, and without its links for OpenAPI */

@@ -9,8 +9,8 @@
 
 static_assert(TOLERANCE_KEY_MAX <= TOLERANCE_MAX, "the matcher takes every tolerance");
 
-/* The core does not parse `display`, so in a level error the row with MARKER(display) stands for
- * all display keys of its level. The node that receives an upload checks those of later levels. */
+/* The core does not parse `display`, so the row with MARKER(display) stands for all display keys of
+ * its level. The node that receives an upload checks those of later levels. */
 #define OWNER struct definition
 const struct hunt_key hunt_keys[] = {
     {"hunt", KEY_NAME, FIELD(hunt), .required = true, .help = "The hunt's id, also used in URLs."},
@@ -34,8 +34,9 @@ const struct hunt_key hunt_keys[] = {
      .level = LEVEL_FROZEN_BOARDS, .summary = "freezes   {}",
      .help = "From then on, [only organisers see](running.md#freezing-the-boards) new boards."},
     {"ties", KEY_WORD, FIELD(ties), .words = {"first", "shared"}, .always = true, .pass = 3,
-     .help = "How equal scores rank in the top 1000. `first`: whoever reached the score first "
-             "ranks higher. `shared`: they share a rank, as they always do further down."},
+     .help = "How equal scores rank. `first`: in the top 1000, whoever reached the score first "
+             "ranks higher. All other players follow, and among them equal scores share a rank. "
+             "`shared`: they always share a rank."},
     {"claim_ttl_ms", KEY_NUMBER, FIELD(claim_ttl_ms), .max = CLAIM_TTL_MS_MAX, .always = true,
      .pass = 1, .help = "An action whose `time_ms` is older is `expired`. 0 disables the check."},
     {"clock_tolerance_ms", KEY_NUMBER, FIELD(clock_tolerance_ms), .max = CLOCK_TOLERANCE_MS_MAX,
@@ -72,9 +73,9 @@ const struct hunt_key hunt_keys[] = {
      .help = "The join code to give to participants."},
     {"join.max", KEY_NUMBER, FIELD(join.max), RANGE(1, PLAYERS_MAX_LIMIT),
      .help = "The maximum number of players who can join."},
-    {"join.reuse", KEY_FLAG, FIELD(join.reuse), .level = LEVEL_JOIN_CONTROL, .rank = 1,
+    {"join.reuse", KEY_FLAG, FIELD(join.reuse), .level = LEVEL_JOIN_CONTROL,
      .help = "Banned and erased players do not count towards `max`."},
-    {"join.closed", KEY_FLAG, FIELD(join.closed), .level = LEVEL_JOIN_CONTROL, .rank = 1,
+    {"join.closed", KEY_FLAG, FIELD(join.closed), .level = LEVEL_JOIN_CONTROL,
      .help = "No new player can join. Tokens stay valid and required."},
     {"join.open", KEY_FLAG, FIELD(join.open), .level = LEVEL_OPEN_JOIN,
      .help = "Makes the code public, so that [anyone can join](#open-joining). It requires `max`."},
@@ -115,7 +116,6 @@ const struct hunt_key hunt_keys[] = {
     {"language", KEY_TEXT, .display = true, RANGE(1, LANGUAGE_BYTES_MAX), .level = LEVEL_DISPLAY,
      .help = "The pages' default language, as a BCP 47 tag such as `fr` or `pt-BR`."},
     {"look", KEY_GROUP, .display = true, MARKER(display), .schema = "Look", .level = LEVEL_DISPLAY,
-     .feature = "`language`, `look` or `map`",
      .help = "The pages' [colour, logo, greetings and privacy notice](#titles-language-and-look), "
              "all public."},
     {"look.colour", KEY_TEXT, .max = COLOUR_LENGTH, .schema = "Colour"},
@@ -138,7 +138,7 @@ const struct hunt_key hunt_keys[] = {
      .level = LEVEL_SOLUTIONS,
      .help = "[Releases the solutions](#solutions) of the run with this `instance`, once its "
              "result is final."},
-    {"route", KEY_GROUP, MARKER(route.order), .level = LEVEL_ROUTES, .rank = 1, .summary = "",
+    {"route", KEY_GROUP, MARKER(route.order), .level = LEVEL_ROUTES, .summary = "",
      .help = "Gives each player their [own order](#personal-routes) of the stations."},
     {"route.order", KEY_WORD, FIELD(route.order), .words = {"rotate", "shuffle"},
      .min = ROUTE_ORDER_ROTATE, .required = true,
@@ -150,9 +150,9 @@ const struct hunt_key hunt_keys[] = {
     {"route.last", KEY_NAME, FIELD(route.last),
      .help = "A treasure that opens after all stations."},
     {"route.starts", KEY_OTHER, MARKER(route.start_count), .max = STARTS_MAX,
-     .help = "With `rotate`: the first station, by player ID. From level 12 on, a key may be a "
-             "hashed ID, and an erased player's becomes one: the UUID of `a11a50000000` and the "
-             "first 20 hex digits of the SHA-256 of the lower-case player ID."},
+     .help = "With `rotate`: the first station, by player ID. A key may be a hashed ID, and an "
+             "erased player's becomes one: the UUID of `a11a50000000` and the first 20 hex digits "
+             "of the SHA-256 of the lower-case player ID."},
     {"treasures", KEY_LIST, MARKER(treasure_count), RANGE(1, TREASURES_MAX), .schema = "Treasure",
      .required = true, .help = "Each has the [treasure keys](#treasure-keys)."},
     {"retired", KEY_LIST, MARKER(retired_count), .max = RETIRED_MAX, .schema = "RetiredTreasure",
@@ -176,9 +176,8 @@ const struct hunt_key treasure_keys[] = {
      .help = "Unique within the hunt. **Visible to players**, and with a `supply` to anyone, so it "
              "must not name a hidden place."},
     {"title", KEY_TEXT, FIELD(title), .max = TITLE_BYTES_MAX, .level = LEVEL_DISPLAY,
-     .feature = "a treasure's `title`",
      .help = "The name that [pages show](#titles-language-and-look) instead of the id."},
-    {"one_of", KEY_NAME, MARKER(one_of), .level = LEVEL_ROUTES, .rank = 1,
+    {"one_of", KEY_NAME, MARKER(one_of), .level = LEVEL_ROUTES,
      .help = "The name of a group of 2 to 16 treasures, of which [each player gets "
              "one](#personal-routes)."},
     {"at", KEY_OTHER, .schema = "DisplayPoint", .pass = 1,
@@ -191,8 +190,7 @@ const struct hunt_key treasure_keys[] = {
      .help =
          "A [secret](#treasures-with-a-code) that the claim must carry, unique within the hunt."},
     {"question", KEY_TEXT, .display = true, MARKER(display), .max = QUESTION_BYTES_MAX,
-     .level = LEVEL_DISPLAY, .feature = "`question`, `picture` or `area`",
-     .help = "Shown with the hint."},
+     .level = LEVEL_DISPLAY, .help = "Shown with the hint."},
     {"picture", KEY_TEXT, .display = true, .max = PICTURE_HASH_LENGTH, .schema = "DisplayPicture",
      .level = LEVEL_DISPLAY, .help = "One of the hunt's [files](#pictures), shown with the hint."},
     {"alt", KEY_TEXT, .display = true, .max = ALT_BYTES_MAX, .level = LEVEL_STATION_KEYS,
@@ -213,10 +211,10 @@ const struct hunt_key treasure_keys[] = {
      .help = "Makes the question [multiple choice](#multiple-choice-and-tries). Each of `answers` "
              "must be one of them. Not with `match` or `supply`."},
     {"answers", KEY_LIST, MARKER(answer_count), RANGE(1, ANSWERS_MAX), .schema = "Answer",
-     .level = LEVEL_ANSWERS, .rank = 2,
+     .level = LEVEL_ANSWERS,
      .help = "The claim must carry one of [these](#typed-answers). Not with `code`."},
     {"match", KEY_WORD, FIELD(match), .words = {"text", "auto", "typos", "exact"},
-     .level = LEVEL_QUESTIONS, .feature = "`match`",
+     .level = LEVEL_QUESTIONS,
      .help =
          "How [typed answers](#typed-answers) are compared. `text`: by their letters and digits "
          "only. `auto`: as numbers, symbols or words, whichever the answer is. `typos`: "

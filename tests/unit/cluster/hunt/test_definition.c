@@ -796,6 +796,7 @@ TEST(the_members_of_level_8_need_that_level_and_are_encoded)
         definition_free(decoded);
     }
     assert_string_equal(definition_feature(definition).field, "listed");
+    assert_string_equal(definition_feature(definition).what, "`listed: false`");
     definition_free(definition);
 }
 

@@ -142,11 +142,10 @@ static void assert_fault(const char *field, const char *words)
         fail_msg("\"%s\" does not say \"%s\"", list[0].detail, words);
 }
 
-static void assert_requires_level_10(const char *what)
+static void assert_requires_level_10(void)
 {
     assert_valid();
     assert_int_equal(definition_level(hunt), 10);
-    assert_non_null(strstr(definition_feature(hunt).what, what));
     hunt->unlisted = true;
     assert_int_equal(definition_level(hunt), 10);
     begin(3);
@@ -157,22 +156,22 @@ TEST(each_new_key_alone_requires_level_10)
     begin(3);
     assert_int_equal(definition_level(hunt), LEVEL_FIRST);
     treasures[2].title = "Un año de café";
-    assert_requires_level_10("`title`");
+    assert_requires_level_10();
     treasures[2].display = "{}";
-    assert_requires_level_10("`question`");
+    assert_requires_level_10();
     give_answers(2, 1);
-    assert_requires_level_10("`answers`");
+    assert_requires_level_10();
     treasures[1].one_of = treasures[2].one_of = "trees";
-    assert_requires_level_10("`one_of`");
+    assert_requires_level_10();
     give_route(2, 0);
-    assert_requires_level_10("`route`");
+    assert_requires_level_10();
     hunt->display = "{}";
-    assert_requires_level_10("`look`");
+    assert_requires_level_10();
     hunt->has_closes_at = true;
     hunt->late_ms = 1;
-    assert_requires_level_10("`late_ms`");
+    assert_requires_level_10();
     hunt->join = (struct join_settings){.code = {"K7"}, .fixed_names = true};
-    assert_requires_level_10("`join.rename: false`");
+    assert_requires_level_10();
 }
 
 TEST(texts_are_limited)
