@@ -5,8 +5,6 @@
 #include <string.h>
 #include <time.h>
 
-#include "cluster/values/levels.h"
-#include "node/ctl/print.h"
 #include "node/hunts/hunt_json.h"
 
 /* Publishing a competing version can take five seconds, so the tries span about six. */
@@ -15,21 +13,11 @@
 
 #define ALLOW_MISSING "?allow_missing=true"
 
-/* Nodes of earlier releases reject the parameter `allow_missing`. */
-static bool allows_missing(struct ctl *ctl)
-{
-    const struct ctl_answer answer = ctl_get(ctl, "/v1/cluster/level");
-    const bool allows = answer.ok && print_integer(answer.json, "level") >= LEVEL_VERSIONS;
-    json_decref(answer.json);
-    return allows;
-}
-
 static struct ctl_answer publish(struct ctl *ctl, const char *target,
                                  const struct ctl_answer *current)
 {
     char put_target[CTL_TARGET_BYTES + sizeof ALLOW_MISSING];
-    (void)snprintf(put_target, sizeof put_target, "%s%s", target,
-                   allows_missing(ctl) ? ALLOW_MISSING : "");
+    (void)snprintf(put_target, sizeof put_target, "%s" ALLOW_MISSING, target);
     char *text = json_dumps(current->json, JSON_COMPACT | JSON_REAL_PRECISION(HUNT_JSON_DIGITS));
     if (text == NULL)
         return ctl_problem("out of memory");

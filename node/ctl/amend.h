@@ -1,6 +1,6 @@
 /* node/ctl/amend.h -- A small change to a published hunt. It publishes the current version with the
  * change, on condition that nobody else has changed the hunt meanwhile, and retries otherwise. It
- * goes ahead while a range is unavailable, if the cluster's level allows it. */
+ * goes ahead while a range is unavailable. */
 #ifndef CAIRN_NODE_CTL_AMEND_H
 #define CAIRN_NODE_CTL_AMEND_H
 

@@ -283,7 +283,7 @@ void backup_download_report(struct ctl *ctl, uint64_t epoch)
             break;
         json_decref(answer.json);
     }
-    if (!answer.ok && answer.status != 405 && answer.status != 501) {
+    if (!answer.ok) {
         (void)fputs("The backup is complete, but the cluster did not record it, and may warn that "
                     "there is none: ",
                     stderr);

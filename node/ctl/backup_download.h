@@ -26,8 +26,8 @@ struct ctl_answer backup_download_run(struct ctl *ctl, const struct ctl_argument
                                       const struct backup_target *target,
                                       struct backup_head *ret_head, uint64_t *ret_bytes);
 
-/* Reports a stored backup to the cluster, so that monitoring knows its age. Earlier releases and
- * lower levels do not support this, which is ignored. Any other failure is printed. */
+/* Reports a stored backup to the cluster, so that monitoring knows its age. A failure is printed.
+ */
 void backup_download_report(struct ctl *ctl, uint64_t epoch);
 
 #endif

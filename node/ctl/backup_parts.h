@@ -19,13 +19,6 @@
 /* How long nodes may be unreachable or lagging after the epoch has ended. */
 #define TIMEOUT_S 60
 
-/* Whether a replica has purged what the backup must not contain, from worst to best. */
-enum purge_state {
-    PURGE_UNKNOWN, /* an earlier release, which does not purge */
-    PURGE_PENDING,
-    PURGE_DONE,
-};
-
 /* The replica from which a group is copied. */
 struct backup_source {
     const char *node; /* NULL if no node has the whole group yet */
@@ -34,7 +27,7 @@ struct backup_source {
     uint64_t snapshot, term, snapshot_bytes; /* 0 if there is no snapshot */
     uint64_t through;
     uint64_t boards;
-    enum purge_state purge;
+    bool purge_pending; /* it still has data that the backup must not contain */
 };
 
 struct backup_download {
@@ -42,7 +35,6 @@ struct backup_download {
     const struct ctl_arguments *arguments;
     json_t *cluster;         /* the response to GET /v1/cluster */
     bool pinned[NODES_MAX];  /* the node has pinned its data for this epoch */
-    bool purges[NODES_MAX];  /* the node reports purges */
     json_t *info[NODES_MAX]; /* each node's last response; owns the node names */
     uint64_t pinned_us;      /* when the pins were last renewed */
     uint64_t pin_us;         /* how long a pin lasts */
@@ -70,7 +62,7 @@ bool backup_sources_choose(struct backup_download *backup);
 void backup_sources_renew_pins(struct backup_download *backup);
 
 /* Queries the connected node for its warning with this cause. Returns the text, which the caller
- * releases, or NULL. Releases up to 0.3.0 report none. */
+ * releases, or NULL. */
 json_t *backup_sources_warning(struct ctl *ctl, const char *cause);
 
 static inline void sleep_before_retry(void)

@@ -47,8 +47,8 @@ static bool is_better(const struct backup_source *source, const struct backup_so
         return true;
     if (is_system && source->through != than->through)
         return source->through > than->through;
-    if (source->purge != than->purge)
-        return source->purge > than->purge;
+    if (source->purge_pending != than->purge_pending)
+        return than->purge_pending;
     if (source->snapshot != than->snapshot)
         return source->snapshot < than->snapshot;
     if (source->leads != than->leads)
@@ -56,14 +56,10 @@ static bool is_better(const struct backup_source *source, const struct backup_so
     return source->connected && !than->connected;
 }
 
-static enum purge_state purge_of(const struct backup_download *backup, const json_t *group)
+static bool owes_purge(const struct backup_download *backup, const json_t *group)
 {
-    if (backup->arguments->now)
-        return PURGE_DONE;
-    if (json_object_get(group, "purge_epoch") == NULL)
-        return PURGE_UNKNOWN;
     const uint64_t epoch = number_of(group, "purge_epoch", 10);
-    return epoch != 0 && epoch <= backup->purge_epoch ? PURGE_PENDING : PURGE_DONE;
+    return !backup->arguments->now && epoch != 0 && epoch <= backup->purge_epoch;
 }
 
 static void take_group(struct backup_download *backup, const json_t *info, const json_t *group)
@@ -82,7 +78,7 @@ static void take_group(struct backup_download *backup, const json_t *info, const
         .snapshot_bytes = number_of(snapshot, "bytes", 10),
         .through = number_of(group, "log_index", 10),
         .boards = number_of(group, "boards", 16),
-        .purge = purge_of(backup, group),
+        .purge_pending = owes_purge(backup, group),
     };
     backup->saw_purge |= number_of(group, "purge_epoch", 10) != 0;
     if (group_index <= RANGES_MAX && source.through > 0 &&
@@ -115,12 +111,11 @@ static struct ctl_answer get_with_retries(struct backup_download *backup, const 
     }
 }
 
-/* Earlier releases reject the parameter `purge`. */
-static bool inventory_target(const struct backup_download *backup, size_t member, const char *name,
-                             uint64_t epoch, char target[CTL_TARGET_BYTES])
+static bool inventory_target(const struct backup_download *backup, const char *name, uint64_t epoch,
+                             char target[CTL_TARGET_BYTES])
 {
     char number[24];
-    const bool purge = backup->awaits_purge && backup->purges[member];
+    const bool purge = backup->awaits_purge;
     (void)snprintf(number, sizeof number, "%" PRIu64, purge ? backup->purge_epoch : epoch);
     const char *const words[] = {name, purge || epoch > 0 ? number : NULL, NULL};
     return ctl_target(target,
@@ -147,7 +142,7 @@ static void poll_nodes(struct backup_download *backup, uint64_t epoch)
         else if (!backup->pinned[i])
             continue;
         if (strcmp(state, "failed") == 0 || strcmp(state, "left") == 0 ||
-            !inventory_target(backup, i, print_text(member, "name"), epoch, target))
+            !inventory_target(backup, print_text(member, "name"), epoch, target))
             continue;
         struct ctl_answer answer = get_with_retries(backup, target);
         json_decref(backup->info[i]);
@@ -165,7 +160,6 @@ static void poll_nodes(struct backup_download *backup, uint64_t epoch)
         json_array_foreach(json_object_get(answer.json, "groups"), at, group)
         {
             take_group(backup, answer.json, group);
-            backup->purges[i] = json_object_get(group, "purge_epoch") != NULL;
         }
     }
 }
@@ -213,7 +207,6 @@ static bool fetch_inventory(struct backup_download *backup)
     json_decref(backup->cluster);
     backup->cluster = answer.json;
     backup->head = (struct backup_head){0};
-    memset(backup->purges, 0, sizeof backup->purges);
     poll_nodes(backup, 0);
     if (backup->head.epoch > 0)
         return true;
@@ -312,7 +305,7 @@ static bool await_epoch(struct backup_download *backup)
 static bool purge_is_pending(const struct backup_download *backup)
 {
     for (uint32_t group_index = 0; group_index <= RANGES_MAX; group_index++) {
-        if (backup->sources[group_index].purge == PURGE_PENDING)
+        if (backup->sources[group_index].purge_pending)
             return true;
     }
     return false;
@@ -360,7 +353,7 @@ bool backup_sources_choose(struct backup_download *backup)
             return false;
         if (!purge_is_pending(backup))
             return true;
-        const bool deletion = backup->sources[RANGES_MAX].purge == PURGE_PENDING;
+        const bool deletion = backup->sources[RANGES_MAX].purge_pending;
         if (!await_purge(backup))
             return false;
         if (deletion && !backup->awaited_deletion)

@@ -29,9 +29,7 @@ const struct argp_option ctl_options[] = {
     LONG(NEUTRAL_IDS, "neutral-ids", NULL,
          "Number the places instead of deriving their ids, which players see, from their names"),
     LONG(NO_TITLES, "no-titles", NULL,
-         "Leave out titles, questions and answers, which need level 10"),
-    LONG(LEVEL, "level", "N",
-         "Leave out what a cluster at this level cannot use (default: the newest)"),
+         "Leave out titles, questions, answers, tips and photo tasks"),
     LONG(COLUMNS, "columns", "ROLES", "Give columns another role, as in A:ignore,B:question"),
     LONG(HEADER, "header", "LINE", "The line with the headings, or 0 if there is none"),
     LONG(SHEET, "sheet", "N",
@@ -57,11 +55,11 @@ const struct argp_option ctl_options[] = {
          "With verify, the public key that the organiser published (required). With hunts import, "
          "how the right choice is given: text, letter, number1, number0, marks or any"),
     LONG(SKIP, "skip", NULL, "Skip the treasure instead, for no points"),
-    LONG(AWARD, "award", NULL, "Give a free unit of a limited treasure instead (needs level 14)"),
+    LONG(AWARD, "award", NULL, "Give a free unit of a limited treasure instead"),
     LONG(START, "start", "TIME", "When the player started"),
     LONG(FINISH, "finish", "TIME", "When the player finished"),
     LONG(REASON, "reason", "TEXT", "The reason, for the log"),
-    LONG(SHOW_REASON, "show-reason", NULL, "Show the reason to the player too (needs level 14)"),
+    LONG(SHOW_REASON, "show-reason", NULL, "Show the reason to the player too"),
     LONG(BY, "by", "NAME", "The person responsible, for the log"),
     SHORT(YES, 'y', "yes", NULL, "Do not ask for confirmation"),
     LONG(WAIT, "wait", NULL,
@@ -102,8 +100,8 @@ const struct ctl_command_info ctl_commands[] = {
     {"watch", "", ctl_watch, 0, 0, "Show the status live, with claim rate and latency",
      .options = OPTION(COUNT)},
     {"members", "", ctl_members, 0, 0, "List the cluster's nodes",
-     .details = "CLOCK US is the offset of a node's clock, in microseconds. Other nodes show "
-                "their VERSION from release 0.4.0 on. ZONE is shown if any node has one."},
+     .details = "CLOCK US is the offset of a node's clock, in microseconds. ZONE is shown if any "
+                "node has one."},
     {"ranges", "", ctl_ranges, 0, 0, "List the ranges with their leaders and voters",
      .alias = "shards"},
     {"epoch", "[N]", ctl_epoch, 0, 1, .summary = "Show the latest complete epoch, or epoch N"},
@@ -132,8 +130,9 @@ const struct ctl_command_info ctl_commands[] = {
      .details = "KEY is players_max, replicas, round_trip_ms or preferred_zone. The first two can "
                 "only be raised. An empty VALUE clears the preferred zone."},
     {"level", "", ctl_level, 0, 0, "Show the feature level and what delays the next",
-     .details = "The level determines which record types nodes may write."},
-    {"level raise", "", ctl_raise_level, 0, 0, "Raise the level without waiting",
+     .details = "The level determines which record types nodes may write. A cluster whose data is "
+                "too old to be served migrates it first, by raising the level."},
+    {"level raise", "", ctl_raise_level, 0, 0, "Raise the level by one, without waiting",
      .options = OPTION(WITHOUT)},
     {"level hold", "[MINUTES]", ctl_hold_level, 0, 1,
      "Hold the level, so that nodes can be rolled back",
@@ -156,7 +155,7 @@ const struct ctl_command_info ctl_commands[] = {
                 "is -, standard input is read, in either format."},
     {"hunts import", "FILE", ctl_import_hunt, 1, 1, "Convert a list of places to a hunt file",
      OPTION(HUNT) | OPTION(RADIUS) | OPTION(POINTS) | OPTION(NEUTRAL_IDS) | OPTION(NO_TITLES) |
-         OPTION(LEVEL) | OPTION(COLUMNS) | OPTION(KEY) | OPTION(HEADER) | OPTION(SHEET),
+         OPTION(COLUMNS) | OPTION(KEY) | OPTION(HEADER) | OPTION(SHEET),
      .details =
          "Reads a table (XLSX, ODS, CSV) or a map (GPX, KML, KMZ, GeoJSON, uMap, IOF XML), and "
          "prints the hunt for review. Works "
@@ -198,7 +197,7 @@ const struct ctl_command_info ctl_commands[] = {
     {"organiser revoke", "HUNT", ctl_revoke_organiser, 1, 1,
      .summary = "Revoke the organiser's link"},
     {"desk revoke", "HUNT", ctl_revoke_desks, 1, 1, "End all of a hunt's desk links",
-     .details = "Links that are issued afterwards work. Requires level 14."},
+     .details = "Links that are issued afterwards work."},
     {"files put", "HUNT FILE...", ctl_put_files, 2, CTL_WORDS_MAX,
      "Upload pictures, and print their hashes", OPTION(DRY_RUN),
      .details = "Each FILE is a JPEG, PNG or WebP picture of at most 512 KiB. A hunt file names it "
@@ -306,7 +305,7 @@ const struct ctl_command_info ctl_commands[] = {
      OPTION(START) | OPTION(FINISH) | LOGGED | OPTION(SHOW_REASON),
      .details = "Each TIME is `now`, or is written as for `ban-joined`. An omitted one stays. A "
                 "player who then has a finish time gets the finish's points, less the penalty for "
-                "the new times. To remove a finish, `void` it. Requires level 14."},
+                "the new times. To remove a finish, `void` it."},
     {"adjust", "HUNT PLAYER KEY=POINTS", ctl_adjust, 3, 3, "Add or deduct points",
      LOGGED | OPTION(SHOW_REASON),
      .details = "KEY names the adjustment, such as found-the-dog=20. POINTS may be negative."},
@@ -317,13 +316,13 @@ const struct ctl_command_info ctl_commands[] = {
     {"pass-on", "HUNT PLAYER TREASURE", ctl_pass_on, 3, 3,
      "Void an award, and give it to the runner-up", LOGGED | OPTION(YES),
      .details =
-         "PLAYER is the winner. The runner-up has the earliest lost claim or else, from level 14, "
+         "PLAYER is the winner. The runner-up has the earliest lost claim or else "
          "the earliest that found the prize sold out. They are neither "
          "banned nor erased, have never won the treasure, and get the points and the "
          "tie-break of that claim. Nothing is voided if there is none. During play, a new "
          "claim can take the prize first, so pause the hunt. A hunt without `join` must "
          "have ended. It waits about two epochs. Repeating it gives away another unit only if one "
-         "is still free, and otherwise reports who has the prize. Requires level 13."},
+         "is still free, and otherwise reports who has the prize."},
     {"corrections", "HUNT PLAYER", ctl_corrections, 2, 2,
      .summary = "List a player's corrections, with who and why"},
     {0},

@@ -25,7 +25,6 @@ enum ctl_option {
     CTL_POINTS,
     CTL_NEUTRAL_IDS,
     CTL_NO_TITLES,
-    CTL_LEVEL,
     CTL_COLUMNS,
     CTL_HEADER,
     CTL_SHEET,

@@ -35,7 +35,6 @@ struct ctl_arguments {
     bool neutral_ids;
     bool no_titles;
     struct plan_request plan; /* without its key */
-    uint32_t level;           /* 0 for the newest */
     const char *out;          /* export: the folder */
     char separator;           /* export */
 

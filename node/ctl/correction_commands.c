@@ -186,9 +186,6 @@ int ctl_grant(struct ctl *ctl, const struct ctl_arguments *arguments)
         ctl_send_json(ctl, "PUT", "/v1/hunts/{}/players/{}/finds/{}", arguments->words, body);
     const unsigned long long closed_by = strtoull(print_text(answer.json, "seq"), NULL, 10);
     const bool limited = strcmp(print_text(answer.json, "code"), "limited") == 0;
-    if (arguments->award && strcmp(print_text(answer.json, "code"), "unknown_field") == 0)
-        (void)json_object_set_new(answer.json, "detail",
-                                  json_string("needs cluster level 14; see `cairnctl level`"));
     const int code =
         finish_untimed(ctl, arguments, &answer, arguments->award ? show_given : show_granted);
     if (limited)

@@ -13,9 +13,6 @@
 /* The interval between polls, as that of a node's streams. */
 #define PAUSE_NS 250000000
 
-/* Earlier releases reject `long_cursors`, and never return a cursor longer than this. */
-#define LISTED_CURSOR_MAX 900
-
 static volatile sig_atomic_t interrupted;
 
 static void on_interrupt(int number)
@@ -65,8 +62,8 @@ static bool show_and_advance(const struct ctl *ctl, struct ctl_answer *answer, c
     const bool empty = json_array_size(json_object_get(answer->json, "events")) == 0;
     const bool more = json_object_get(answer->json, "more") != NULL;
     const char *cursor = print_text(answer->json, "next_cursor");
-    (void)snprintf(target, CTL_TARGET_BYTES + EVENT_CURSOR_BYTES, "%s?limit=1000&cursor=%s%s", path,
-                   cursor, strlen(cursor) > LISTED_CURSOR_MAX ? "&long_cursors=true" : "");
+    (void)snprintf(target, CTL_TARGET_BYTES + EVENT_CURSOR_BYTES,
+                   "%s?limit=1000&cursor=%s&long_cursors=true", path, cursor);
     const bool ok = answer->ok;
     if (ok && empty)
         json_decref(answer->json);

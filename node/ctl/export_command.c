@@ -375,7 +375,7 @@ static const char **append_heads(const char **end, const char *const *more)
 static struct ctl_answer begin_players(struct tables *tables, const char *const *hunt)
 {
     const struct ctl_answer info = ctl_get_at(tables->ctl, "/v1/hunts/{}/info", hunt);
-    if (!info.ok && info.status != 404)
+    if (!info.ok)
         return info;
     tables->has_timer = json_object_get(info.json, "timer") != NULL;
     tables->divisions =

@@ -246,7 +246,8 @@ static struct ctl_answer read_pair(struct ctl *ctl, struct first_pair *pair,
         ctl_read_pages(ctl, "/v1/hunts/{}/treasures/{}/finders", path, collect_finders, pair);
     if (answer.ok) {
         json_decref(answer.json);
-        answer = ctl_read_sold_out(ctl, path, collect_sold_out, pair);
+        answer = ctl_read_pages(ctl, "/v1/hunts/{}/treasures/{}/finders?sold_out=true", path,
+                                collect_sold_out, pair);
     }
     if (!answer.ok)
         return answer;

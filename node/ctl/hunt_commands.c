@@ -274,7 +274,6 @@ static void show_changed_keys(const json_t *object)
     (void)fputc('\n', stdout);
 }
 
-/* Omits members that the response lacks, since the node may be older. */
 static void show_put(const json_t *object, bool dry_run)
 {
     print_clean(stdout, print_text(object, "hunt"));

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/values/levels.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/import_plan.h"
 #include "node/ctl/input.h"
@@ -181,14 +180,10 @@ int ctl_import_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     const char *path = arguments->words[0];
     const char *file = input_name(path);
-    const uint32_t level = arguments->level > 0 ? arguments->level : LEVEL_NEWEST;
-    const bool no_titles = arguments->no_titles || level < LEVEL_ANSWERS;
     struct import_places places = {.radius = arguments->radius,
                                    .points = arguments->points,
                                    .neutral_ids = arguments->neutral_ids,
-                                   .no_titles = no_titles,
-                                   .no_quiz = no_titles || level < LEVEL_QUESTIONS,
-                                   .no_photos = no_titles || level < LEVEL_PHOTOS,
+                                   .no_titles = arguments->no_titles,
                                    .request = arguments->plan};
     places.request.key = arguments->key;
     struct name hunt = arguments->hunt != NULL ? *arguments->hunt : name_hunt(path);

@@ -25,6 +25,8 @@ void ctl_print_level(const json_t *level)
     const json_t *nodes = json_object_get(level, "nodes");
     const bool held = json_is_true(json_object_get(level, "held"));
     (void)printf("level    %lld", print_integer(level, "level"));
+    if (json_is_true(json_object_get(level, "migrating")))
+        (void)fputs(", migrating", stdout);
     if (json_object_get(level, "next") != NULL)
         (void)printf("; %lld ", print_integer(level, "next"));
     if (strcmp(waits, "nodes") == 0) {

@@ -7,7 +7,6 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
-#include "cluster/values/levels.h"
 #include "node/base/exit_code.h"
 #include "node/base/option.h"
 #include "node/base/token_file.h"
@@ -154,7 +153,6 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
     } numbers[CTL_OPTIONS] = {
         [CTL_RADIUS] = {&arguments->radius, RADIUS_MIN, RADIUS_MAX},
         [CTL_POINTS] = {&arguments->points, 0, POINTS_MAX},
-        [CTL_LEVEL] = {&arguments->level, 1, LEVEL_NEWEST},
         [CTL_HEADER] = {&arguments->plan.header, 0, PLAN_HEADER_MAX},
         [CTL_SHEET] = {&arguments->plan.sheet, 1, PLAN_SHEET_MAX},
         [CTL_LIMIT] = {&arguments->limit, 1, LIMIT_MAX},

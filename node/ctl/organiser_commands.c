@@ -23,12 +23,11 @@ static struct ctl_answer send_request(struct ctl *ctl, const char *method, const
                                           .body_bytes = body != NULL ? strlen(body) : 0});
 }
 
-/* Older releases have no quota for photos. */
 static void print_quotas(FILE *file, const json_t *answer)
 {
-    (void)fprintf(file, "%lld player%s", COUNTED(print_integer(answer, "players_max")));
-    if (json_object_get(answer, "photos_mib") != NULL)
-        (void)fprintf(file, " and %lld MiB of photos", print_integer(answer, "photos_mib"));
+    (void)fprintf(file, "%lld player%s and %lld MiB of photos",
+                  COUNTED(print_integer(answer, "players_max")),
+                  print_integer(answer, "photos_mib"));
 }
 
 static void show_link(const json_t *answer)
@@ -123,9 +122,5 @@ int ctl_revoke_desks(struct ctl *ctl, const struct ctl_arguments *arguments)
         ctl_target(target, "/v1/hunts/{}/desk", arguments->words)
             ? ctl_send(ctl, &(struct ctl_request){.method = "DELETE", .target = target})
             : ctl_problem("the hunt's id is too long");
-    if (answer.status == 405)
-        (void)json_object_set_new(
-            answer.json, "detail",
-            json_string("ending desk links needs cluster level 14; see `cairnctl level`"));
     return ctl_finish(ctl, &answer, show_desks_ended);
 }

@@ -41,13 +41,3 @@ struct ctl_answer ctl_read_pages(struct ctl *ctl, const char *pattern, const cha
             return ctl_problem("the node returned a cursor that is too long");
     }
 }
-
-struct ctl_answer ctl_read_sold_out(struct ctl *ctl, const char *const *words, ctl_page_fn *on_page,
-                                    void *context)
-{
-    struct ctl_answer answer = ctl_read_pages(
-        ctl, "/v1/hunts/{}/treasures/{}/finders?sold_out=true", words, on_page, context);
-    /* Nodes up to 0.5.0 do not know the parameter. */
-    answer.ok |= answer.status == 501 || answer.status == 400;
-    return answer;
-}

@@ -13,9 +13,4 @@ typedef bool ctl_page_fn(void *context, const json_t *page);
 struct ctl_answer ctl_read_pages(struct ctl *ctl, const char *pattern, const char *const *words,
                                  ctl_page_fn *on_page, void *context);
 
-/* The same for a prize's sold-out claims; `words` are the hunt and the treasure. A cluster that
- * keeps none succeeds without a page. */
-struct ctl_answer ctl_read_sold_out(struct ctl *ctl, const char *const *words, ctl_page_fn *on_page,
-                                    void *context);
-
 #endif

@@ -118,7 +118,8 @@ static struct ctl_answer prize_claims_read(struct prize_claims *claims,
     if (answer.ok && claims->pending == 0)
         answer = go_on_after(ctl_read_pages(ctl, pattern, path, find_runner_up, claims));
     if (answer.ok && claims->pending == 0 && claims->runner_up == NULL)
-        answer = go_on_after(ctl_read_sold_out(ctl, path, find_runner_up, claims));
+        answer = go_on_after(ctl_read_pages(ctl, "/v1/hunts/{}/treasures/{}/finders?sold_out=true",
+                                            path, find_runner_up, claims));
     return answer;
 }
 
@@ -157,15 +158,12 @@ static struct ctl_answer pass_to(struct passing *passing, const json_t *award,
         passing->ctl, passing->arguments, "/v1/hunts/{}/players/{}/finds/{}",
         (const char *const[]){words[0], print_text(runner_up, "player"), words[2], NULL},
         print_text(runner_up, "hlc"));
-    const bool too_old = answer.status == 501 || is(answer.json, "code", "unknown_field");
     const bool running = is(answer.json, "code", "no_join");
-    if (!answer.ok && !too_old && !running && !is(answer.json, "code", "sold_out"))
+    if (!answer.ok && !running && !is(answer.json, "code", "sold_out"))
         return answer;
     if (answer.ok && !json_is_true(json_object_get(answer.json, "replayed")))
         keep(&passing->gift, answer.json);
     json_decref(answer.json);
-    if (too_old)
-        return ctl_problem("passing a prize on needs cluster level 13; see `cairnctl level`");
     if (running)
         return ctl_problem("a hunt without `join` can pass a prize on only once it has ended");
     if (has(award, "voided"))

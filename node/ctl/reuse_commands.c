@@ -222,10 +222,9 @@ static struct ctl_answer duplicate(struct ctl *ctl, const char *const *ids, json
 {
     if (!make_duplicate(hunt, ids[1]))
         return ctl_problem("the new id is not valid");
-    /* Below LEVEL_FILES a hunt has no files. */
     const struct ctl_answer list =
         ctl_get_at(ctl, "/v1/hunts/{}/files", (const char *const[]){ids[0], NULL});
-    if (!list.ok && list.status != 501)
+    if (!list.ok)
         return list;
     const json_t *files = json_object_get(list.json, "files");
     struct ctl_answer answer = create(ctl, hunt, ids[1]);
@@ -248,14 +247,6 @@ int ctl_duplicate_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
 }
 
 /* --- Saving and loading ----------------------------------------------------------------------- */
-
-static struct ctl_answer explain_zip(struct ctl_answer answer)
-{
-    if (strcmp(print_text(answer.json, "code"), "unknown_path") == 0)
-        (void)json_object_set_new(answer.json, "detail",
-                                  json_string("saved hunts need a node of release 0.6.0 or later"));
-    return answer;
-}
 
 static void show_saved(const json_t *object)
 {
@@ -283,7 +274,7 @@ static struct ctl_answer save(struct ctl *ctl, const char *id, const char *path)
         answer = ctl_get_bytes(ctl, target, &content, &bytes);
     }
     if (!answer.ok)
-        return explain_zip(answer);
+        return answer;
     if (!output_write(path, content, bytes, 0600))
         return ctl_file_problem(path, strerror(errno));
     answer.json = json_pack("{s:s, s:I}", "hunt", id, "bytes", (json_int_t)bytes);
@@ -318,7 +309,7 @@ static struct ctl_answer unpack(struct ctl *ctl, const char *path, const char *i
         (void)json_object_set_new(answer.json, "detail",
                                   json_string("the token is not the administrator's; with an "
                                               "organiser's, name the hunt with --as"));
-    return explain_zip(answer);
+    return answer;
 }
 
 /* Returns true if `stored` is what an earlier load of `hunt` has published. Copies its join code.

@@ -5,7 +5,6 @@
 #include <time.h>
 
 #include "cluster/base/check.h"
-#include "cluster/values/levels.h"
 #include "node/base/certificate.h"
 #include "node/base/plural.h"
 #include "node/ctl/commands.h"
@@ -106,6 +105,11 @@ static void note_unavailable(json_t *status, const struct ctl_answer *answer)
         set(status, "unavailable", json_string(print_text(answer->json, "detail")));
 }
 
+static bool is_migrating(const json_t *cluster)
+{
+    return json_is_true(json_object_get(json_object_get(cluster, "level"), "migrating"));
+}
+
 /* Merges four responses. Members that are not available yet are omitted. */
 struct ctl_answer ctl_get_status(struct ctl *ctl)
 {
@@ -113,9 +117,14 @@ struct ctl_answer ctl_get_status(struct ctl *ctl)
     if (ready.status == 0 || (!ready.ok && ready.status != 503))
         return ready;
     struct ctl_answer cluster = ctl_get(ctl, "/v1/cluster");
-    struct ctl_answer epoch = ctl_get(ctl, "/v1/epochs/latest");
-    struct ctl_answer hunts = ctl_get(ctl, "/v1/hunts");
+    struct ctl_answer epoch = {}, hunts = {};
     json_t *status = json_object();
+    if (!is_migrating(cluster.json)) {
+        epoch = ctl_get(ctl, "/v1/epochs/latest");
+        hunts = ctl_get(ctl, "/v1/hunts");
+        note_unavailable(status, &hunts);
+        note_unavailable(status, &epoch);
+    }
     set(status, "url", json_string(ctl->url.text));
     if (cluster.ok)
         copy(status, "node", cluster.json);
@@ -129,8 +138,6 @@ struct ctl_answer ctl_get_status(struct ctl *ctl)
         add_board(status, epoch.json);
     if (hunts.ok)
         add_frozen(status, hunts.json);
-    note_unavailable(status, &hunts);
-    note_unavailable(status, &epoch);
     note_unavailable(status, &cluster);
     json_decref(hunts.json);
     json_decref(ready.json);
@@ -304,7 +311,7 @@ static void show_certificate(const json_t *status)
     (void)fputc('\n', stdout);
 }
 
-/* Prints the last backup's time and age. Below LEVEL_BACKUP_TIME the cluster does not record it. */
+/* Prints the last backup's time and age. */
 static void show_backup(const json_t *status)
 {
     const long long until_ms = print_integer(status, "last_backup_ms");
@@ -317,18 +324,16 @@ static void show_backup(const json_t *status)
         strftime(time, sizeof time, "%Y-%m-%d %H:%M UTC", &utc) > 0)
         (void)printf("backup   as of %s, %lld hour%s ago\n", time,
                      COUNTED(now_ms > until_ms ? (now_ms - until_ms) / 3600000 : 0));
-    else if (print_integer(json_object_get(status, "level"), "level") >= LEVEL_BACKUP_TIME)
+    else
         (void)puts("backup   none was taken");
 }
 
-/* "system   led by n1; voters n1, n2, n3". Releases up to 0.3.0 do not report it. */
+/* "system   led by n1; voters n1, n2, n3" */
 static void show_system(const json_t *status)
 {
     const json_t *system = json_object_get(status, "system");
     const json_t *voters = json_object_get(system, "voters");
     const char *leader = print_text(system, "leader");
-    if (system == NULL)
-        return;
     show_line("system", leader[0] != '\0' ? "led by " : "no leader known", leader);
     for (size_t i = 0; i < json_array_size(voters); i++) {
         const char *name = json_string_value(json_array_get(voters, i));
@@ -338,7 +343,7 @@ static void show_system(const json_t *status)
     (void)fputc('\n', stdout);
 }
 
-/* The verdict of the Cluster page. Releases up to 0.3.0 do not report it. */
+/* The verdict of the Cluster page. */
 static void show_health(const json_t *status)
 {
     const json_t *health = json_object_get(status, "health");
@@ -409,11 +414,11 @@ void ctl_show_status(const json_t *status)
         if (json_object_get(status, "actions_per_s") != NULL)
             (void)printf("actions  %lld/s in the cluster\n",
                          print_integer(status, "actions_per_s"));
-        if (json_object_get(status, "level") != NULL)
-            ctl_print_level(json_object_get(status, "level"));
+        ctl_print_level(json_object_get(status, "level"));
         show_backup(status);
     }
-    show_complete(status);
+    if (!is_migrating(status))
+        show_complete(status);
     show_frozen(status);
     if (in_cluster) {
         show_status_members(status);

@@ -20,8 +20,7 @@
 #define RETRY_MS 200
 #define TRIES    20
 
-#define KEY_BYTES      16
-#define KEYS_PER_RANGE 16 /* tried for one team, so that nearly always every range is reached */
+#define KEY_BYTES 16
 
 struct team_job {
     struct ctl *ctl;
@@ -63,7 +62,7 @@ static struct ctl_answer add_to_shown(struct team_job *job, json_t *team)
 
 /* --- Creating and selecting teams ------------------------------------------------------------- */
 
-static struct ctl_answer join_with_new_key(struct team_job *job, const char *name)
+static struct ctl_answer create_team(struct team_job *job, const char *name)
 {
     /* Nobody keeps the key: the card's token is the only way to play as the team. */
     uint8_t random[KEY_BYTES];
@@ -86,21 +85,6 @@ static struct ctl_answer join_with_new_key(struct team_job *job, const char *nam
                               "name", print_text(answer.json, "name"), "division", division));
     json_decref(answer.json);
     return (struct ctl_answer){.ok = true};
-}
-
-/* Below level 12, slots of `join.max` stay with their range, and the key decides the range. So
- * while slots are left, another key may reach one. `created` counts this command's new teams. */
-static struct ctl_answer create_team(struct team_job *job, const char *name, size_t created)
-{
-    const size_t max = (size_t)print_integer(json_object_get(job->list.definition, "join"), "max");
-    const bool vacant = json_array_size(job->list.players) + created < max;
-    size_t tries = vacant ? KEYS_PER_RANGE * job->list.ranges : 0;
-    struct ctl_answer answer = join_with_new_key(job, name);
-    for (; tries > 0 && strcmp(print_text(answer.json, "code"), "full") == 0; tries--) {
-        json_decref(answer.json);
-        answer = join_with_new_key(job, name);
-    }
-    return answer;
 }
 
 /* Gives a team that exists the division that the list has for it, if any. */
@@ -137,7 +121,7 @@ static struct ctl_answer add_teams(struct team_job *job)
         if (answer.ok && team != NULL) {
             answer = keep_team(job, team, name);
         } else if (answer.ok) {
-            answer = create_team(job, name, created);
+            answer = create_team(job, name);
             created += answer.ok;
         }
     }

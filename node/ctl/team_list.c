@@ -58,7 +58,6 @@ static struct ctl_answer read_players(struct team_list *list, struct ctl *ctl, c
     if (!answer.ok)
         return answer;
     list->players = json_array();
-    list->ranges = json_array_size(json_object_get(answer.json, "ranges"));
     struct team_listing listing = {list->players, epoch_of(answer.json)};
     const long long epoch_ms = print_integer(answer.json, "epoch_ms");
     json_decref(answer.json);

@@ -10,7 +10,6 @@
 struct team_list {
     json_t *definition;
     json_t *players; /* {player, name, own_name, division}, without the banned and the erased */
-    size_t ranges;   /* of the cluster */
 };
 
 /* Waits for the current epoch's leaderboard. Fails unless the hunt has `join`. The caller zeroes

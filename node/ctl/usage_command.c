@@ -10,8 +10,7 @@ static void warn_incomplete(const json_t *object)
     const json_t *first = json_array_get(json_object_get(object, "hunts"), 0);
     (void)fflush(stdout);
     if (json_object_get(first, "players") == NULL) {
-        (void)fputs("cairnctl: warning: players, finds and corrections need cluster level 12 and a "
-                    "node that is ready\n",
+        (void)fputs("cairnctl: warning: players, finds and corrections need a node that is ready\n",
                     stderr);
     } else if (json_array_size(missing) > 0) {
         (void)fputs("cairnctl: warning: players, finds and corrections leave out these ranges, "

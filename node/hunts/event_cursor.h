@@ -9,7 +9,7 @@
  * idle range advances only once per epoch. Pages use the second form; otherwise a long poll would
  * return the same page immediately, over and over.
  *
- * The suffix lists up to EVENT_CURSOR_LISTED_MAX ranges, which every release can read. More are
+ * The suffix lists up to EVENT_CURSOR_LISTED_MAX ranges. More are
  * packed (event_cursor_packed.h), at about five characters each. If a range does not fit, its
  * events are held back until it does, or until the stamp has passed them. */
 #ifndef CAIRN_NODE_HUNTS_EVENT_CURSOR_H
@@ -26,8 +26,8 @@
 /* The longest string and its NUL. It leaves 2 KiB of the 8 KiB that servers and proxies usually
  * allow for a request's head. */
 #define EVENT_CURSOR_BYTES 6144
-/* The limit for a reader that has not asked for long cursors. The cairnctl of earlier releases
- * truncates a request target at 2 KiB. */
+/* The limit for a reader that has not asked for long cursors: a request target stays within 2 KiB.
+ */
 #define EVENT_CURSOR_SHORT_BYTES 1900
 
 struct event_cursor {

@@ -58,8 +58,8 @@ bool hunt_has_unlimited_tries(const struct definition *definition);
 void hunt_note_questions(const struct tree *tree, const struct definition *definition,
                          struct hunt_faults *notes);
 
-/* Recommends `match: auto` where `text` would misjudge an answer. It is not part of
- * hunt_file_note(), because the advice needs LEVEL_QUESTIONS. One note covers all treasures. */
+/* Recommends `match: auto` where `text` would misjudge an answer. Only a dry run gives this advice,
+ * so it is not part of hunt_file_note(). One note covers all treasures. */
 void hunt_note_matching(const struct tree *tree, const struct definition *definition,
                         struct hunt_faults *notes);
 

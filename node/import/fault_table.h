@@ -167,7 +167,6 @@ FAULT_1(struck_text, text, "the struck-out text under '{column}' is imported as 
 FAULT_0(picture_ignored, "a picture or a shape over the cells is not imported: check that players can do without it")
 FAULT_1(control_skipped, text, "is not imported, because its type is {type}: only controls become treasures")
 FAULT_2(several_scores, text, text, "has the score {first} in one course, and {second} in another: the first is used")
-FAULT_2(column_needs_level, text, number, "the column '{column}' and others of its kind are left out, because they need cluster level {level}")
 FAULT_1(several_answers, text, "players must type all of '{got}': if these are several answers, separate them with semicolons")
 FAULT_1(answer_entity, text, "'{got}' seems to have an HTML code, whose semicolon separates answers here: type the character itself")
 FAULT_1(photo_answer, text, "players must type '{got}': if they should send a photo, put the task into a column named photo task")

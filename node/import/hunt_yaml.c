@@ -143,12 +143,12 @@ static void write_help(FILE *file, const struct import_place *place)
     write_prose(file, "after", place->after);
 }
 
-static void write_question(FILE *file, const struct import_place *place, bool quiz)
+static void write_question(FILE *file, const struct import_place *place)
 {
     write_prose(file, "question", place->question);
     write_texts(file, "choices", place->choices, place->choice_count);
     write_texts(file, "answers", place->answers, place->answer_count);
-    if (quiz && place->answer_count > 0 && place->choice_count == 0)
+    if (place->answer_count > 0 && place->choice_count == 0)
         (void)fputs(", match: auto", file);
     if (place->tolerance > 0) {
         (void)fputs(", tolerance: ", file);
@@ -186,30 +186,9 @@ static void write_place(FILE *file, const struct import_places *places,
         (void)fprintf(file, ", tries: %" PRIu32, place->tries);
     (void)fputs(place->photo ? ", photo: true" : "", file);
     write_prose(file, "hint", place->hint);
-    write_question(file, place, !places->no_quiz);
+    write_question(file, place);
     write_help(file, place);
     (void)fputs(" }\n", file);
-}
-
-static bool needs_level_ten(const struct import_places *places)
-{
-    for (uint32_t i = 0; i < places->count; i++) {
-        const struct import_place *place = &places->list[i];
-        if ((places_have_titles(places) && has_own_name(place)) || place->question[0] != '\0' ||
-            place->answer_count > 0)
-            return true;
-    }
-    return false;
-}
-
-static bool needs_level_twelve(const struct import_places *places)
-{
-    for (uint32_t i = 0; i < places->count && !places->no_quiz; i++) {
-        const struct import_place *place = &places->list[i];
-        if (place->answer_count > 0 || place->tip_count > 0 || place->after[0] != '\0')
-            return true;
-    }
-    return false;
 }
 
 /* A hunt with a photo task is invalid without `join`, and a fixed code would be no secret. */
@@ -229,7 +208,7 @@ static void write_join(FILE *file, const struct import_places *places)
         return;
     }
     CHECK(sodium_init() >= 0);
-    (void)fputs("# Photo tasks need `join`, a photo store and level 13. This code is random.\n"
+    (void)fputs("# Photo tasks need `join` and a photo store. This code is random.\n"
                 "join: { code: \"",
                 file);
     for (unsigned i = 0; i < JOIN_CODE_LENGTH; i++)
@@ -247,14 +226,6 @@ char *hunt_yaml_write(const struct import_places *places, const struct name *hun
     if (file == NULL)
         return NULL;
     write_remark(file, "", source);
-    if (needs_level_ten(places))
-        write_remark(file, "",
-                     "Titles, questions and answers need cluster level 10. Below it, import with "
-                     "--no-titles.");
-    if (needs_level_twelve(places))
-        write_remark(file, "",
-                     "`match`, `choices`, `tips` and `after` need level 12. Below it, import with "
-                     "--level=11.");
     (void)fputs("hunt: ", file);
     write_id(file, hunt);
     (void)fputs("\nplane: geo\n", file);

@@ -165,11 +165,9 @@ static void doubt_typed(const struct place_reading *reading, const struct cell_t
     char number[32];
     (void)quoted(shown, answer->text);
     (void)snprintf(number, sizeof number, "%.15g", (double)key.millionths / HUNT_KEY_DECIMAL_UNIT);
-    if (key.number && key.ambiguous && answer->cell->kind != CELL_NUMBER &&
-        !reading->places->no_quiz)
+    if (key.number && key.ambiguous && answer->cell->kind != CELL_NUMBER)
         place_warn(reading, fault_ambiguous_number__cell(shown, number));
-    else if (answer->cell->kind == CELL_BOOLEAN &&
-             !truth_is_certain(reading->places, &reading->place))
+    else if (answer->cell->kind == CELL_BOOLEAN && !truth_is_certain(&reading->place))
         place_warn(reading, fault_boolean_answer(shown));
     else if (answer->cell->kind == CELL_NUMBER && point != NULL && reading->place.tolerance == 0 &&
              strspn(point + 1, "0123456789") > ANSWER_DECIMALS_MAX)
@@ -184,7 +182,7 @@ static void read_tolerance(struct place_reading *reading, const struct cell_text
     const struct field_text *raw = &reading->fields->texts[PLACE_FIELD_TOLERANCE];
     const char *text = raw->text;
     char shown[QUOTED_BYTES], plain[PLAIN_BYTES];
-    if (!fields_is_given(text) || place_omits(reading, raw))
+    if (!fields_is_given(text))
         return;
     for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
         text += strncmp(text, signs[i], strlen(signs[i])) == 0 ? strlen(signs[i]) : 0;
@@ -342,8 +340,6 @@ static void keep_choices(struct place_reading *reading, const struct cell_texts 
                          const struct field_list *cells)
 {
     struct import_place *place = &reading->place;
-    if (place_omits(reading, cells->items[0]))
-        return;
     note_dashes(reading, choices, &cells->items[cells->count - 1]->heading);
     if (place->supply > 0)
         place_reject(reading, fault_not_for_prizes__choices());
@@ -481,11 +477,9 @@ static void read_answers(struct place_reading *reading, struct question_cells *c
 static void read_text(struct place_reading *reading)
 {
     const struct field_text *raw = &reading->fields->texts[PLACE_FIELD_QUESTION];
-    if (!fields_is_given(raw->text))
+    if (!fields_is_given(raw->text) || place_omits(reading, raw))
         return;
-    if (reading->places->no_titles)
-        ignored_add_name(&reading->places->ignored, raw->heading.text);
-    else if (strlen(raw->text) > QUESTION_BYTES_MAX)
+    if (strlen(raw->text) > QUESTION_BYTES_MAX)
         place_reject(reading, fault_text_too_long("question", QUESTION_BYTES_MAX));
     else
         place_copy_clean(reading->place.question, sizeof reading->place.question, raw->text,

@@ -25,7 +25,7 @@ void place_copy_clean(char *out, size_t size, const char *text, const char *kept
 /* Matches a spreadsheet's errors, such as #N/A, #NV and #REF!. */
 bool place_is_missing_value(const char *text);
 
-/* Returns true, after one warning for all such fields, if the cluster's level is too low for it. */
+/* Returns true, and lists the column as ignored, if questions and tasks are left out. */
 bool place_omits(const struct place_reading *reading, const struct field_text *field);
 
 /* They run in this order, after the place's code, hint, points and supply are read. */

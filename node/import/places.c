@@ -6,7 +6,6 @@
 #include <strings.h>
 
 #include "cluster/hunt/hunt_key.h"
-#include "cluster/values/levels.h"
 #include "cluster/values/photo.h"
 #include "node/hunts/hunt_file_section.h"
 #include "node/import/place_reading.h"
@@ -177,17 +176,9 @@ static void read_hint(struct place_reading *reading)
 
 bool place_omits(const struct place_reading *reading, const struct field_text *field)
 {
-    struct import_places *places = reading->places;
-    const unsigned bit = 1u << field->heading.field;
-    const bool photo = field->heading.field == PLACE_FIELD_PHOTO;
-    if (!(photo ? places->no_photos : places->no_quiz))
-        return false;
-    if ((places->omitted & bit) == 0)
-        hunt_fault(
-            &places->notes, 0, "",
-            fault_column_needs_level(field->heading.text, photo ? LEVEL_PHOTOS : LEVEL_QUESTIONS));
-    places->omitted |= bit;
-    return true;
+    if (reading->places->no_titles)
+        ignored_add_name(&reading->places->ignored, field->heading.text);
+    return reading->places->no_titles;
 }
 
 /* Warns of doubtful cells. Returns false after reporting the first whose content is lost. */

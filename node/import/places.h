@@ -60,15 +60,13 @@ struct import_ask {
 /* Rows beyond this are listed only if they are imported. */
 #define PLACES_ROWS_MAX (2 * TREASURES_MAX)
 
-/* Initialise with zeros, except for radius, points, neutral_ids, no_titles, no_quiz, no_photos,
- * request and interrupt. */
+/* Initialise with zeros, except for radius, points, neutral_ids, no_titles, request and interrupt.
+ */
 struct import_places {
-    uint32_t radius, points; /* defaults */
-    bool neutral_ids;        /* see place_ids_assign */
-    bool no_titles;          /* omit what needs level 10: titles, questions and answers */
-    bool no_quiz;            /* omit what needs LEVEL_QUESTIONS: `match`, choices, tips and so on */
-    bool no_photos;          /* omit what needs LEVEL_PHOTOS */
-    uint32_t seen;           /* places, valid or not */
+    uint32_t radius, points;   /* defaults */
+    bool neutral_ids;          /* see place_ids_assign */
+    bool no_titles;            /* omit titles, questions, answers, tips and photo tasks */
+    uint32_t seen;             /* places, valid or not */
     struct import_place *list; /* owned; the first TREASURES_MAX */
     uint32_t count;            /* valid places; may exceed TREASURES_MAX */
     uint32_t capacity;
@@ -79,7 +77,6 @@ struct import_places {
     uint32_t lost_names;       /* places without a title whose id does not carry their whole name */
     bool commas;               /* some numbers have a decimal comma */
     bool noted_merging;        /* the warning answers_merged was given */
-    unsigned omitted;          /* a bit for each enum place_field that the level has left out */
     char form[80];             /* the detected format: "semicolons", "GPX" */
     struct ignored ignored;
     struct import_interrupt interrupt;

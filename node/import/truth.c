@@ -43,9 +43,9 @@ static enum truth_side side_of(const struct truth_pair *pair, const struct impor
     return SIDE_OTHER;
 }
 
-bool truth_is_certain(const struct import_places *places, const struct import_place *place)
+bool truth_is_certain(const struct import_place *place)
 {
-    for (const struct truth_pair *pair = pairs; pair < PAIRS_END && !places->no_quiz; pair++) {
+    for (const struct truth_pair *pair = pairs; pair < PAIRS_END; pair++) {
         if (!pair->weak && side_of(pair, place) <= SIDE_FALSE)
             return true;
     }
@@ -70,7 +70,7 @@ static void apply(const struct truth_pair *pair, struct import_places *places)
  * choices would give the answer away. */
 void truth_make_choices(struct import_places *places)
 {
-    if (places->no_quiz || places->count == 0)
+    if (places->count == 0)
         return;
     for (const struct truth_pair *pair = pairs; pair < PAIRS_END; pair++) {
         unsigned seen[SIDES] = {0};

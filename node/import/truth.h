@@ -6,7 +6,7 @@
 #include "node/import/places.h"
 
 /* Returns true if the place will get choices, whatever the other places are. */
-bool truth_is_certain(const struct import_places *places, const struct import_place *place);
+bool truth_is_certain(const struct import_place *place);
 
 /* Gives such places their choices. There must be at most TREASURES_MAX places. */
 void truth_make_choices(struct import_places *places);

@@ -27,7 +27,7 @@ BUSY = (503, {"code": "overloaded", "detail": "the node is busy"})
 
 
 def group(name, log_index, leads=False, size=SNAPSHOT_BYTES):
-    return {"group": name, "leads": leads, "log_index": str(log_index),
+    return {"group": name, "leads": leads, "log_index": str(log_index), "purge_epoch": "0",
             "snapshot": {"log_index": str(log_index), "term": "1", "bytes": size}}
 
 
@@ -83,8 +83,8 @@ class FakeCluster:
         if path == "/v1/cluster":
             return 200, {"node": "n1", "health": {"warnings": self.warnings}, "members": [
                 {"name": name, "state": "alive"} for name in self.groups]}
-        if path == "/v1/usage":  # as before level 12
-            return 404, {"status": 404, "code": "not_found", "detail": "no such route"}
+        if path == "/v1/usage":
+            return 200, {"hunts": []}
         if path != "/v1/backup":
             self.copying.set()
             self.goes_on.wait()
@@ -98,7 +98,7 @@ class FakeCluster:
             return 200, self.chunk or bytes(min(PIECE_BYTES, SNAPSHOT_BYTES - int(query["at"])))
         return 200, {
             "node": query["node"], "id": "%016x" % int(query["node"][1:]), "cluster_id": "%016x" % 7,
-            "level": 3, "ranges": self.ranges, "epoch_ms": 1000, "epoch": str(EPOCH), "stays_ms": self.stays_ms,
+            "level": 14, "ranges": self.ranges, "epoch_ms": 1000, "epoch": str(EPOCH), "stays_ms": self.stays_ms,
             "groups": self.groups[query["node"]]}
 
     def __enter__(self):
@@ -213,8 +213,7 @@ def test_the_report_of_a_backup_is_repeated_while_its_outcome_is_unknown(file):
 def test_the_cluster_hears_of_a_whole_one(file):
     groups = {"n1": [group("system", 5), group("0", 8)]}
     for number, (note, complains) in enumerate((
-            ((200, {"last_backup_ms": 1}), False), ((405, {"code": "method_not_allowed"}), False),
-            ((501, {"code": "not_supported"}), False), ((500, {"detail": "it is lost"}), True))):
+            ((200, {"last_backup_ms": 1}), False), ((500, {"detail": "it is lost"}), True))):
         with FakeCluster(groups) as cluster:
             cluster.note = note
             code, said = finish(cluster.back_up("%s.%d" % (file, number)))

@@ -47,27 +47,24 @@ def test_what_can_be_read_is_written_and_the_rest_is_named() -> None:
         "orte.csv: players see ids such as `hauptbuehne`: if the places are secret, add --neutral-ids"])
 
 
-def test_titles_and_riddles_can_be_left_out_for_older_clusters() -> None:
+def test_titles_and_riddles_can_be_left_out() -> None:
     table = "Name,Lat,Lon,Question,Answer\nUn año de café,52.5,13.4,¿Cuántos?,007 | no\n".encode()
     place = {"id": "un-ano-de-cafe", "at": {"lat": 52.5, "lon": 13.4}, "radius": 30, "points": 10}
     _, out, _ = run("-", text=table)
     expect("treasures", yaml.safe_load(out)["treasures"],
            [{**place, "title": "Un año de café", "question": "¿Cuántos?", "answers": ["007", "no"], "match": "auto"}])
-    expect("advice", "--no-titles" in out, True)
     _, out, err = run("-", "--no-titles", text=table)
     expect("treasures", yaml.safe_load(out)["treasures"], [place])
-    expect("comments", ("# Un año de café" in out, "level 10" in out), (True, False))
+    expect("comment", "# Un año de café" in out, True)
     expect("ignored", "ignored: the columns Question, Answer" in err, True)
 
 
-def test_the_level_decides_what_a_quiz_keeps() -> None:
+def test_a_quiz_is_left_out_with_the_titles() -> None:
     table = b"Lat,Lon,Answer,Tip 1\n52.5163,13.3777,50,Count\n"
-    for options, keys in (((), {"answers", "match", "tips"}), (("--level=11",), {"answers"}), (("--level=9",), set()),
-                          (("--no-titles",), set())):
+    for options, keys in (((), {"answers", "match", "tips"}), (("--no-titles",), set())):
         code, out, err = run("-", *options, text=table)
         expect("keys", set(yaml.safe_load(out)["treasures"][0]) - {"id", "at", "radius", "points"}, keys)
-        expect("advice", "--level=11" in out, not options)
-        expect("warning", (code, "the column 'Tip 1'" in err), (0, bool(options)))
+        expect("ignored", (code, "ignored: the columns Answer, Tip 1" in err), (0, bool(options)))
 
 
 def test_standard_input_and_json_work_too() -> None:
@@ -153,8 +150,8 @@ def test_the_rows_show_what_players_get_and_questions_have_a_flag_that_answers_t
     expect("answered", (code, "Questions" in err), (0, False))
     codes = {yaml.safe_load(hunt)["join"]["code"] for hunt in (out, done.stdout)}
     expect("join codes", [len(one) for one in codes], [16, 16])
-    _, out, err = run("-", "--level=12", text=table.encode())
-    expect("below the level of photos", ("photo" in out, "'Photo' and others of its kind" in err), (False, True))
+    _, out, err = run("-", "--no-titles", text=table.encode())
+    expect("without photo tasks", ("photo:" in out, bool(re.search("ignored: the columns.* Photo", err))), (False, True))
 
 
 def test_each_option_of_an_unclear_table_has_flags_that_work() -> None:

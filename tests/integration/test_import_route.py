@@ -78,18 +78,6 @@ def test_the_result_is_that_of_cairnctl(node):
     expect(post(node, wide, 200)["treasures"][0]["at"], {"lat": 52.5163, "lon": 13.3777})
 
 
-def test_an_older_cluster_gets_treasures_that_it_accepts(node):
-    new = post(node, QUIZ, 200)["treasures"]
-    expect((new[0]["choices"], new[0]["tips"], new[1]["match"]), (["oak", "elm"], [{"text": "Look up"}], "auto"))
-    with Node(token=TOKEN, level=11) as old:
-        result = post(old, QUIZ, 200)
-        expect([(note["code"], note["args"]["column"]) for note in result["notes"]],
-               [("column_needs_level", "Choice 1"), ("column_needs_level", "Tip 1")])
-        hunt = {"hunt": "park", "plane": "geo", "treasures": result["treasures"]}
-        expect(send(old, "PUT", "/v1/hunts/park", [ADMIN, JSON], json.dumps(hunt).encode()).status, 200)
-        expect([one["answers"] for one in result["treasures"]], [["elm"], ["50"]])
-
-
 def test_a_position_is_read_in_any_notation(node):
     for text in ("52.5163, 13.3777", " 52,5163 13,3777\r\n", "N 52° 30.978' E 13° 22.662'", "POINT (13.3777 52.5163)",
                  "https://www.google.com/maps/place/Tor/@52.5,13.3,17z/data=!3d52.5163!4d13.3777"):

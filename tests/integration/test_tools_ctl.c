@@ -81,6 +81,22 @@ TEST(the_status_distinguishes_overload_from_having_no_cluster)
     status_says(fake, "not ready: not now\nboard    no epoch is complete yet\n");
 }
 
+TEST(the_status_of_a_migrating_cluster_says_what_the_level_waits_for)
+{
+    struct fake *fake = *state;
+    fake->faults.cluster =
+        "{\"cluster_id\":\"c0ffee\",\"node\":\"n1\",\"members\":[],\"ranges\":[],\"level\":{"
+        "\"level\":5,"
+        "\"migrating\":true,\"next\":6,\"waits_for\":\"nodes\",\"nodes\":[\"n3\"]}}";
+    struct run *result = ctl(fake, WORDS("status"));
+    assert_int_equal(result->code, 1);
+    tool_assert_contains(result->out.text,
+                         "level    5, migrating; 6 is waiting for an upgrade of n3\n");
+    assert_null(strstr(result->out.text, "board"));
+    assert_string_equal(fake->last_target, "/v1/cluster"); /* the other routes would fail */
+    free(result);
+}
+
 /* Ranges with the same leader and replicas share a row; unknown values are dashes. */
 TEST(the_status_shows_members_and_ranges)
 {

@@ -231,7 +231,7 @@ TEST(every_field_fits_its_type)
     for_each_field(check_field);
 }
 
-/* Older nodes cannot decode a new key. */
+/* Nodes of the previous release cannot decode a new key. */
 TEST(only_the_first_keys_and_members_of_later_groups_have_no_level)
 {
     unsigned count = 0;

@@ -37,11 +37,10 @@ struct import_places read_bytes(const char *bytes, size_t size)
     return places;
 }
 
-static void assert_quiz(const struct treasure *treasure, const struct import_place *place,
-                        bool no_quiz)
+static void assert_quiz(const struct treasure *treasure, const struct import_place *place)
 {
     const bool typed = place->answer_count > 0 && place->choice_count == 0;
-    assert_int_equal(treasure->match, typed && !no_quiz ? MATCH_AUTO : MATCH_TEXT);
+    assert_int_equal(treasure->match, typed ? MATCH_AUTO : MATCH_TEXT);
     assert_int_equal(treasure->tries, place->tries);
     assert_int_equal(treasure->photo, place->photo);
     assert_int_equal(treasure->tolerance, place->tolerance);
@@ -72,7 +71,7 @@ void assert_hunt(struct import_places *places)
         assert_int_equal(treasure->x, place->longitude);
         assert_int_equal(treasure->y, place->latitude);
         assert_int_equal(treasure->supply, place->supply);
-        assert_quiz(treasure, place, places->no_quiz);
+        assert_quiz(treasure, place);
         assert_string_equal(treasure->hint != NULL ? treasure->hint : "", place->hint);
     }
     import_hunt_fini(&hunt);

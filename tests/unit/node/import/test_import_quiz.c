@@ -249,27 +249,6 @@ TEST(tips_and_the_text_after_a_find_have_a_limit)
     }
 }
 
-TEST(an_older_cluster_gets_plain_questions_and_a_warning_for_each_kind_of_column)
-{
-    static const char text[] = "Choice 1,Choice 2,Answer,Tolerance,Tip 1,Tip 2,After\n"
-                               "oak,elm,B,,a,b,c\n,,5,1,a,b,c\n";
-    static const char *const columns[] = {"'Choice 1'", "'Tip 1'", "'After'", "'Tolerance'"};
-    struct import_places places = {.radius = 30, .points = 10, .no_quiz = true};
-    assert_int_equal(import_read(&places, text, strlen(text)), STATUS_OK);
-    assert_int_equal(places.count, 2);
-    assert_hunt(&places);
-    assert_string_equal(places.list[0].answers[0], "elm");
-    for (unsigned i = 0; i < places.count; i++) {
-        const struct import_place *place = &places.list[i];
-        assert_int_equal(place->choice_count + place->tip_count + place->tolerance, 0);
-        assert_string_equal(place->after, "");
-    }
-    assert_int_equal(places.notes.count, COUNT(columns));
-    for (size_t i = 0; i < COUNT(columns); i++)
-        assert_non_null(strstr(places.notes.list[i].detail, columns[i]));
-    places_fini(&places);
-}
-
 TEST(a_hint_is_a_tip_beside_a_clue_or_a_cost)
 {
     assert_says("Clue,Hint,Answer\nDucks,Behind the gym,pond",
