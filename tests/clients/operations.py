@@ -233,7 +233,6 @@ def test_a_player_joins_once_and_chooses_a_name(driver, proxy):
 
 
 def test_a_division_is_sent_only_if_there_is_one(driver, proxy):
-    """Nodes of earlier releases reject the member."""
     admin = driver.client([proxy.url], ADMIN)
     for op, members in (("join", {"code": "HAFEN"}), ("create_team", {"name": NAME})):
         def register(**more):

@@ -1,9 +1,8 @@
-"""Programs for the clients of release 0.4.0 run unchanged with today's packages, and still pass their type checks.
+"""Programs for the clients of the previous release run unchanged with today's packages, and pass their type checks.
 
     test_earlier_programs.py VARIANT...
 
 They are that release's conformance drivers, README examples and typed consumers, judged by its own tests.
-tests/integration/test_clients.py has the programs for release 0.3.0.
 """
 
 import os
@@ -14,7 +13,7 @@ from pathlib import Path
 from harness import SOURCE
 from harness.cases import ARGUMENTS, SKIPPED, fixture, main, skip
 
-RELEASE = "2f7e2e75559e2400d98c1372889da75f8e727358"
+RELEASE = "7578ccda"
 
 
 @fixture

@@ -352,7 +352,6 @@ namespace Cairn.Client
         private Task<Joined> RegisterAsync(string hunt, string key, string? code, string? name, string? division,
                                            CancellationToken cancellationToken)
         {
-            // Nodes before release 0.6.0 reject even an empty division.
             division = string.IsNullOrEmpty(division) ? null : division;
             JsonValue body =
                 JsonValue.FromMembers(("key", key), ("code", code), ("name", name), ("division", division));

@@ -1213,7 +1213,6 @@ export class Cairn {
     return { status: response.status, etag: response.headers.get("ETag") ?? undefined, body: value as T };
   }
 
-  /** Nodes before release 0.6.0 reject even an empty `division`. */
   private register(hunt: string, body: Members, division: string): Promise<Joined> {
     return this.call("token", route(hunt, ["join"]), { method: "POST" }, division ? { ...body, division } : body);
   }

@@ -1141,7 +1141,6 @@ class _Feed:
 
 
 def _with_division(body: Dict[str, str], division: str) -> Dict[str, str]:
-    """Nodes before release 0.6.0 reject even an empty division."""
     return {**body, "division": division} if division else body
 
 
