@@ -214,8 +214,6 @@ def test_secrets_survive_and_no_hook_blocks_the_upgrade_of_a_broken_cluster(api)
                           capture_output=True, text=True)
     assert done.returncode == 1 and "pre-upgrade" in done.stderr, done.stderr
     assert api.get(namespaced("statefulsets/cairn", "/apis/apps/v1"))["spec"]["replicas"] == 5
-    hook = api.get(namespaced("jobs/cairn-scale-prepare", "/apis/batch/v1"))["spec"]["template"]["spec"]
-    assert "${APPLIED_REPLICAS:-5}" in hook["containers"][0]["command"][-1], "an earlier chart's ConfigMap has no count"
     run("helm", "uninstall", "cairn")
     helm("install", "cairn", CHART)
     assert secret() == generated

@@ -11,7 +11,7 @@ cairn_python_test(package_rehearsal package 300 package/test_rehearsal.py "${mac
 cairn_python_test(package_deploy package 1200 package/test_deploy.py "${machines}" "${PROJECT_BINARY_DIR}/package"
     NEEDS installed)
 set(earlier "${PROJECT_BINARY_DIR}/earlier-package")
-cairn_test(package_earlier package 600 COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/earlier" "${PROJECT_SOURCE_DIR}" a16455e0 "${earlier}")
+cairn_test(package_earlier package 600 COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/earlier" "${PROJECT_SOURCE_DIR}" 7578ccda "${earlier}")
 set_tests_properties(package_earlier PROPERTIES FIXTURES_SETUP earlier_package)
 cairn_python_test(package_restore package 1200 package/test_restore.py "${machines}" "${PROJECT_BINARY_DIR}/package"
     "${earlier}/package" NEEDS installed)

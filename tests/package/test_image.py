@@ -1,7 +1,7 @@
 """The image's command, environment, user and modes, without the network or a package: this machine's files and this
 build's programs stand in for the Dockerfile's base and its packages. test_package.py builds it on a bare system.
 
-    test_image.py CAIRND    CAIRND: that of an earlier release
+    test_image.py CAIRND    CAIRND: that of the previous release
 """
 
 import os
@@ -26,16 +26,14 @@ NODE = Endpoint(7801)
 TOKEN = "the-token-of-a-test"
 HUNT = {"hunt": "park", "plane": "flat",
         "treasures": [{"id": "gate", "at": {"x": 0, "y": 0}, "radius": 9, "points": 1}]}
-# The default command in the image of release 0.4.0.
-OLD_COMMAND = ("cairnd-older", "--config", "/etc/cairn/local/n1.yaml", "--set", "node.data=/var/lib/cairn/n1", "--set",
-               "http.listen=0.0.0.0:7801")
+PREVIOUS = "cairnd-previous"
 DEFAULTS = {"node.name": "n1", "node.data": "/var/lib/cairn/n1", "http.listen": "0.0.0.0:7801", "cluster.found": "true"}
 
 
 class ImageOfThisBuild(Image):
     def install(self, machine: Machine, command: str) -> None:
         for name, program in (("cairnd", Path(BIN, "cairnd")), ("cairnctl", Path(BIN, "cairnctl")),
-                              (OLD_COMMAND[0], Path(ARGUMENTS[0]))):
+                              (PREVIOUS, Path(ARGUMENTS[0]))):
             subprocess.run(["install", "--strip", program, machine.root / "usr/local/bin" / name], check=True)
         machine.run("sh", "-c", "rm -rf /var/lib/cairn /etc/cairn && install -d -o 999 -g 999 -m 700 /var/lib/cairn")
 
@@ -54,6 +52,12 @@ class Docker:
         done = subprocess.run(self.words(arguments, variables, entrypoint), capture_output=True, text=True, timeout=60)
         assert done.returncode == 0, (arguments, done.returncode, done.stderr)
         return done.stdout
+
+    def refusal(self, **variables: str) -> list[str]:
+        """The node must not start. Returns the arguments that it advises."""
+        done = subprocess.run(self.words((), variables), capture_output=True, text=True, timeout=60)
+        assert done.returncode == 78, done
+        return shlex.split(done.stderr.splitlines()[-1].removeprefix("cairn-entrypoint: "))
 
     def config(self, *arguments: str, entrypoint: bool = True, **variables: str) -> dict[str, str]:
         printed = self.run(*arguments, "--print-config", entrypoint=entrypoint, **variables)
@@ -81,10 +85,6 @@ def publish() -> None:
 
 def assert_published() -> None:
     insist(NODE, "GET", "/v1/hunts/park", None, TOKEN, status=200)
-
-
-def is_public() -> bool:
-    return bool(NODE.get("/v1/cluster")[1]["members"][0].get("public"))
 
 
 def assert_keys(config: dict[str, str], expected: dict[str, str]) -> None:
@@ -116,7 +116,7 @@ def test_arguments_add_to_the_defaults(docker: Docker) -> None:
 
 
 def test_a_complete_command_gets_no_default(docker: Docker) -> None:
-    for line in (shlex.join(OLD_COMMAND[1:]), "--config=/etc/cairn/local/n2.yaml", "-c/etc/cairn/local/n3.yaml",
+    for line in ("--config /etc/cairn/local/n1.yaml", "--config=/etc/cairn/local/n2.yaml", "-c/etc/cairn/local/n3.yaml",
                  "--set node.name=a --set node.data=a", "--set=node.name=a -snode.data=a"):
         config, bare = docker.config(*line.split()), docker.config("cairnd", *line.split(), entrypoint=False)
         assert config == bare, (line, config.items() ^ bare.items())
@@ -128,7 +128,7 @@ def test_the_chart_and_fly_get_no_default(docker: Docker) -> None:
                 {"cluster.found": "false", "http.listen": "127.0.0.1:7801"})
 
 
-def test_a_member_of_a_cluster_bootstraps_only_as_in_the_previous_image(docker: Docker) -> None:
+def test_a_member_of_a_cluster_that_is_given_a_setting_does_not_bootstrap_by_default(docker: Docker) -> None:
     peer = "tcp://127.0.0.1:7902"
     for found, config in (
             ("true", docker.config(CAIRN_CLUSTER_JOIN=peer)),
@@ -140,9 +140,9 @@ def test_a_member_of_a_cluster_bootstraps_only_as_in_the_previous_image(docker: 
         assert_keys(config, {"cluster.found": found})
 
 
-def test_a_file_over_the_previous_default_is_still_read(docker: Docker) -> None:
+def test_a_file_over_the_sample_is_not_silently_ignored(docker: Docker) -> None:
     (docker.machine.root / "etc/cairn/local/n1.yaml").write_text("node: { name: mine, data: run/n1 }\n")
-    assert_keys(docker.config(), {**DEFAULTS, "node.name": "mine", "cluster.found": "false"})
+    assert_keys(docker.config(*docker.refusal()), {**DEFAULTS, "node.name": "mine", "cluster.found": "false"})
 
 
 def test_the_nodes_of_compose_are_public_at_their_ports(docker: Docker) -> None:
@@ -166,29 +166,23 @@ def test_the_hunt_is_on_the_volume_that_the_variable_names(docker: Docker) -> No
         assert_published()
 
 
-def test_a_volume_of_the_previous_image_opens_whatever_the_variable_says(docker: Docker) -> None:
+def test_data_in_the_default_folder_stops_the_start_until_it_is_moved(docker: Docker) -> None:
     docker.mount_volume("/srv/volume")
-    with docker.node(*OLD_COMMAND, entrypoint=False, CAIRN_NODE_DATA="/srv/volume/node") as node:
+    with docker.node(PREVIOUS, "--config", "/usr/share/cairn/image/defaults.yaml", entrypoint=False):
         publish()
-        node.wait("the public address", is_public)
-    with docker.node(CAIRN_NODE_DATA="/srv/volume/node") as node:
-        assert_published()
-        assert "CAIRN_NODE_DATA is ignored" in node.recent_log(), node.recent_log()
-    for data in ("/var/lib/cairn", "/var/lib/cairn/node"):
-        assert_keys(docker.config(CAIRN_NODE_DATA=data), DEFAULTS)
-    with docker.node() as node:
-        assert_published()
-        assert NODE.get("/v1/cluster")[1]["epoch_ms"] == 2000
-        node.wait("no public address", lambda: not is_public())
-        assert "cairn-entrypoint" not in node.recent_log(), node.recent_log()
         docker.run("cairnctl", "backup", "monday.cairn", CAIRN_ADMIN_TOKEN=TOKEN)
+    for data in ("/var/lib/cairn", "/var/lib/cairn/node", "/srv/volume/my node"):
+        move = docker.refusal(CAIRN_NODE_DATA=data)
+    assert not os.listdir(docker.machine.root / "srv/volume")
 
     # Another node may share the volume, and a restore is for the directory that is named.
     assert_keys(docker.config("--set", "cluster.join=tcp://127.0.0.1:7901", CAIRN_NODE_DATA="n2"), {"node.data": "n2"})
-    docker.run("--restore", "monday.cairn", CAIRN_NODE_DATA="/srv/volume/node")
-    with docker.node(CAIRN_NODE_DATA="/srv/volume/node") as node:
+    docker.run("--restore", "monday.cairn", CAIRN_NODE_DATA="/srv/volume/restored")
+    assert_keys(docker.config(CAIRN_NODE_DATA="/srv/volume/restored"), {"node.data": "/srv/volume/restored"})
+
+    docker.run(*move, CAIRN_NODE_DATA=data)
+    with docker.node(CAIRN_NODE_DATA=data):
         assert_published()
-        assert "/var/lib/cairn/n1 is not used" in node.recent_log(), node.recent_log()
 
 
 def test_the_first_stage_runs_in_a_windows_checkout(work: Path) -> None:

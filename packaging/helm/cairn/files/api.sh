@@ -1,6 +1,6 @@
 # shellcheck shell=sh
-# A client of the Kubernetes API, which the chart prepends to the scripts that need one. It uses openssl because every
-# release's image has that, so the scripts also work when `image.tag` goes back to an earlier release.
+# A client of the Kubernetes API, which the chart prepends to the scripts that need one. It uses openssl because the
+# image has no curl.
 set -eu
 
 server=kubernetes.default.svc

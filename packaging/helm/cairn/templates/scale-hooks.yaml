@@ -41,14 +41,13 @@ spec:
         - name: cairnctl
           {{- include "cairn.container" $ | nindent 10 }}
           {{- if eq $step "prepare" }}
-          # The name of the first surplus pod also reveals a count that `kubectl scale` has raised. The ConfigMap of
-          # chart 0.3.0 has no count.
+          # The name of the first surplus pod also reveals a count that `kubectl scale` has raised.
           command:
             - /bin/sh
             - -c
             - |
               count={{ $.Values.replicas }}
-              if [ "${APPLIED_REPLICAS:-{{ dig "spec" "replicas" 0 $current }}}" -le $count ] &&
+              if [ "${APPLIED_REPLICAS:-0}" -le $count ] &&
                 ! getent hosts {{ $name }}-$count.{{ include "cairn.domain" $ }} >/dev/null; then
                 echo "the count does not fall"
               elif [ "${APPLIED_ADDRESS:-$CAIRN_NODE}" != "$CAIRN_NODE" ]; then
