@@ -31,6 +31,7 @@ export default {
   causes: {
     no_quorum: "einige Bereiche haben kein Quorum und lehnen Funde ab",
     system_no_quorum: "ohne Quorum lassen sich Schatzsuchen nicht ändern",
+    migrating: "der Cluster migriert seine Daten und lehnt Funde ab",
     no_leader: "einige Bereiche haben keinen Leader",
     replica_not_started: "einige Kopien sind nicht gestartet",
     replica_failed: "einige Kopien wurden nach einem Fehler angehalten",

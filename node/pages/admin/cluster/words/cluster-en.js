@@ -23,6 +23,7 @@ export default {
   causes: /** @type {Record<string, string>} */ ({
     no_quorum: "some ranges have no quorum, and reject claims",
     system_no_quorum: "hunts cannot change, for lack of a quorum",
+    migrating: "the cluster is migrating its data, and rejects claims",
     no_leader: "some ranges have no leader",
     replica_not_started: "some replicas have not started",
     replica_failed: "some replicas have stopped after an error",

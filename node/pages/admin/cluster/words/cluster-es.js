@@ -25,6 +25,7 @@ export default {
   causes: {
     no_quorum: "algunos rangos no tienen quórum y rechazan hallazgos",
     system_no_quorum: "sin quórum, las búsquedas no se pueden cambiar",
+    migrating: "el clúster está migrando sus datos y rechaza hallazgos",
     no_leader: "algunos rangos no tienen líder",
     replica_not_started: "algunas copias no han arrancado",
     replica_failed: "algunas copias se han detenido tras un error",

@@ -21,6 +21,7 @@ export default {
   causes: {
     no_quorum: "des plages n’ont pas de quorum et refusent les trouvailles",
     system_no_quorum: "faute de quorum, les chasses ne peuvent pas être modifiées",
+    migrating: "le cluster migre ses données et refuse les trouvailles",
     no_leader: "des plages n’ont pas de leader",
     replica_not_started: "des copies n’ont pas démarré",
     replica_failed: "des copies se sont arrêtées après une erreur",
