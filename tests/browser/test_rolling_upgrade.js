@@ -1,27 +1,28 @@
-/** The pages of an earlier release during a rolling upgrade to this build, behind a proxy that strips a prefix. */
+/** The pages of the previous release during a rolling upgrade to this build, behind a proxy that strips a prefix. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { resolve } from "node:path";
 
-import { switchLanguage } from "./harness/earlier_steps.js";
 import { waitUntil } from "./harness/nodes.js";
-import { show, stationOf } from "./harness/play_steps.js";
+import { sendPhoto, storedPhotos } from "./harness/photo_steps.js";
+import { drawing } from "./harness/photos.js";
+import { stationOf } from "./harness/play_steps.js";
 import { withProxy } from "./harness/proxies.js";
-import { isControlled, replaceWorker } from "./harness/service_worker.js";
-import { eventually, huntOf, join, open, poll, scoreIs, sendCode, waiting } from "./harness/steps.js";
+import { isCached, isControlled, replaceWorker } from "./harness/service_worker.js";
+import { eventually, huntOf, join, open, poll, press, scoreIs, sendCode, waiting } from "./harness/steps.js";
 
-const CODES = { gate: "K7QXM2PLRA", frog: "W3HJD9TNCF" };
+const CALM = { reducedMotion: "reduce" };
+const GATE = { id: "gate", code: "K7QXM2PLRA", points: 10 };
+const FROG = { id: "frog", code: "W3HJD9TNCF", points: 5 };
+const FACE = { id: "face", title: "Face", photo: true, points: 100 };
 /** Without a place, /play does not load its map. */
-const UNPLACED = [
-  { id: "gate", code: CODES.gate, points: 10 },
-  { id: "frog", code: CODES.frog, points: 5 },
-];
+const UNPLACED = [GATE, FROG, FACE];
 const [CRANE] = huntOf().treasures;
 
-/** The files below /pages/ that a program serves, from the table that its build has generated. */
-function filesOf(program) {
-  const table = readFileSync(resolve(program, "../../node/routes/site.c"), "utf8");
-  return [...table.matchAll(/\{"(.+)", file_/g)].map(([, name]) => name);
+/** The files that a node's service worker may keep. */
+async function playFilesOf(node) {
+  const worker = await node.read("/pages/play-worker.js");
+  return [...worker.matchAll(/"([\w/-]+\.(?:js|css|html))"/g)]
+    .map(([, name]) => name)
+    .filter((name) => name[0] !== "/");
 }
 
 /** The caches of the service worker, which are named after their release. */
@@ -34,8 +35,8 @@ async function servedTag(page, base) {
   return /[0-9a-f]{16}/.exec(await page.evaluate(etagOf, `${base}/pages/play-worker.js`))[0];
 }
 
-async function joinAt(stage, base, name) {
-  const page = await open(await stage.profile(), `${base}/play/harbour`);
+async function joinAt(stage, base, name, options) {
+  const page = await open(await stage.profile({ ...CALM, ...options }), `${base}/play/harbour`);
   await join(page, name, "TENT");
   return page;
 }
@@ -47,32 +48,43 @@ async function cachedPhone(stage, base, name) {
 }
 
 async function openAdmin(stage, base) {
-  const page = await open(await stage.screen(), `${base}/admin`);
+  const page = await open(await stage.screen(CALM), `${base}/admin#/hunt/harbour/progress`);
   await page.locator("input[type=password]").fill(stage.cluster.token);
   await page.keyboard.press("Enter");
   await page.getByText("Harbour Night").first().waitFor();
   return page;
 }
 
-const switchToFrench = (page) => switchLanguage(page, "Français", "fr");
+/** The language changes only once its texts have been loaded. */
+async function switchToFrench(page) {
+  await page.getByRole("button", { name: "Français" }).dispatchEvent("click");
+  await page.locator("html[lang=fr]").waitFor();
+}
+
+async function raiseLevel({ nodes }) {
+  const before = await nodes[0].ask("GET", "/v1/cluster/level");
+  assert.equal(before.level, before.known - 1);
+  await nodes[0].ask("POST", "/v1/cluster/level/raise", "");
+  await waitUntil("the new level", async () => (await nodes[0].ask("GET", "/v1/cluster/level")).level === before.known);
+}
 
 export const upgradeTests = {
   async "cached pages and open tabs keep working while old and new nodes answer in turn, and afterwards"(stage) {
     const { cluster } = stage;
     const [first, ...others] = cluster.nodes;
-    const files = filesOf(first.program);
-    assert.ok(files.includes("play-worker.js"));
+    const files = await playFilesOf(first);
+    assert.ok(files.includes("play.js"));
     await cluster.play(huntOf("harbour", { treasures: UNPLACED }));
     let pick = () => others[0];
     await withProxy(stage, { "/cairn": (path) => pick(path) }, async (proxy) => {
       const base = `${proxy.url}/cairn`;
       const [tab, offline] = await Promise.all(["Anna", "Ben"].map((name) => cachedPhone(stage, base, name)));
-      const admin = await openAdmin(stage, base);
-      const screen = await open(await stage.screen(), `${base}/screen/harbour`);
-      await screen.getByText("Harbour Night").first().waitFor();
-      await offline.context().setOffline(true);
-      await sendCode(offline, CODES.gate);
+      await waitUntil("the part for photos", () => isCached(offline, "/cairn/pages/play-photo-task.js"));
+      await offline.context().route("**/v1/**", (route) => route.abort());
+      await sendCode(offline, GATE.code);
       await waiting(offline, 1);
+      await sendPhoto(stationOf(offline, "Face"), await drawing(offline, { width: 64, height: 48 }));
+      await waiting(offline, 2);
 
       await cluster.upgrade(first);
       for (const file of files) await first.read(`/pages/${file}`);
@@ -83,45 +95,47 @@ export const upgradeTests = {
         [others[0], first],
       ]) {
         pick = (path) => (path.startsWith("/pages/") ? filesFrom : pageFrom);
-        await (await joinAt(stage, base, `Guest of ${pageFrom.name}`)).context().close();
+        await (await joinAt(stage, base, `Guest of ${pageFrom.name}`, { serviceWorkers: "block" })).context().close();
       }
+
+      pick = () => others[0];
+      const admin = await openAdmin(stage, base);
+      const screen = await open(await stage.screen(CALM), `${base}/screen/harbour`);
+      await screen.getByText("Harbour Night").first().waitFor();
 
       // The old tab loads its map and another language, and is then opened again from its cache.
       let turn = 0;
       pick = () => cluster.nodes[turn++ % 2];
       await cluster.play(huntOf("harbour", { treasures: [...UNPLACED, CRANE] }));
       await eventually(tab, tab.getByRole("application"));
-      await sendCode(tab, CODES.frog);
+      await sendCode(tab, FROG.code);
       await scoreIs(tab, "5");
       await switchToFrench(tab);
       await tab.reload();
       await scoreIs(tab, "5");
+      await tab.context().close();
 
       pick = () => first;
       for (const node of others) await cluster.upgrade(node);
-      for (const page of [admin, screen]) await switchToFrench(page);
-
-      // The phone that was offline loads the new map into its old page, and replaces its worker and its cache.
-      await offline.context().setOffline(false);
-      await eventually(offline, offline.getByRole("application"));
-      await scoreIs(offline, "10");
-      const tag = await servedTag(offline, base);
-      await replaceWorker(offline);
-      await waitUntil("the new cache", async () => (await releasesOf(offline)).every((name) => name.endsWith(tag)));
+      await raiseLevel(cluster);
 
       // The new page starts without a network, and delivers what the old one has queued.
+      const tag = await servedTag(admin, base);
+      await replaceWorker(offline);
+      await waitUntil("the new cache", async () => (await releasesOf(offline)).every((name) => name.endsWith(tag)));
       proxy.down = true;
-      await offline.context().setOffline(true);
-      await sendCode(offline, CODES.frog);
-      await waiting(offline, 1);
       await offline.reload();
-      await waiting(offline, 1);
-      await (await show(stationOf(offline, "Crane"))).getByRole("application").waitFor();
+      await waiting(offline, 2);
       proxy.down = false;
-      await offline.context().setOffline(false);
+      await offline.context().unrouteAll();
       await poll(offline);
-      await scoreIs(offline, "15");
-      await screen.getByRole("listitem").filter({ hasText: "Ben" }).getByText("15", { exact: true }).waitFor();
+      await scoreIs(offline, "110");
+      assert.equal((await storedPhotos(cluster, "harbour")).length, 1);
+
+      await screen.getByRole("listitem").filter({ hasText: "Ben" }).getByText("110", { exact: true }).waitFor();
+      await press(admin, "Pause");
+      await admin.getByRole("button", { name: "Resume", exact: true }).waitFor();
+      for (const page of [admin, screen]) await switchToFrench(page);
       assert.deepEqual(proxy.strays, []);
     });
   },

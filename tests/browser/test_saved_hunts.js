@@ -115,7 +115,40 @@ async function publishRally(stage, hunt) {
   return { picture, original: fileOf(await read(stage.cluster, hunt)) };
 }
 
+/** Runs in a page. Gives the drafts' pictures to a tab, as release 0.5.0 has stored them. */
+function givePicturesToTab(resolve) {
+  indexedDB.open("cairn-draft-pictures").onsuccess = ({ target: { result: database } }) => {
+    const transaction = database.transaction("pictures", "readwrite");
+    const store = transaction.objectStore("pictures");
+    store.getAll().onsuccess = ({ target }) => {
+      store.clear();
+      for (const entry of target.result) store.put(entry, ["tab 1", entry.file]);
+    };
+    transaction.oncomplete = () => resolve(database.close());
+  };
+}
+
 export const tests = {
+  async "a draft that release 0.5.0 has stored in the administrator's tab is published with its picture"(stage) {
+    const context = await stage.screen(CALM);
+    const first = await signIn(stage, context, "/new");
+    await first.getByRole("button", { name: "QR hunt" }).click();
+    await addPicture(first, 5);
+    await keeps(first, "new 1");
+    await first.evaluate(`new Promise(${givePicturesToTab})`);
+    await first.addInitScript((key) => {
+      sessionStorage[key] = localStorage[key];
+      localStorage.removeItem(key);
+    }, "cairn-admin-draft-");
+    first.on("dialog", (question) => question.accept());
+    await first.reload();
+    await first.getByText("It is kept in this browser until you sign out.").waitFor();
+    await first.close();
+
+    const id = await publishFirst(await signIn(stage, context, "/new"));
+    assert.deepEqual(await filesOf(stage.cluster, id), [(await read(stage.cluster, id)).treasures[0].picture]);
+  },
+
   async "an administrator's drafts outlast the tab, until they are published or discarded, or on signing out"(stage) {
     await stage.cluster.play(huntOf("other"));
     const context = await stage.screen(CALM);
@@ -346,22 +379,5 @@ export const tests = {
     limits.hunts.used = 51;
     limits.organiser_picture_bytes.used--;
     await warning.waitFor({ state: "detached" });
-  },
-};
-
-export const upgradeTests = {
-  async "a draft that an earlier release kept in the administrator's tab is published with its picture"(stage) {
-    const context = await stage.screen(CALM);
-    const first = await signIn(stage, context, "/new");
-    await first.getByRole("button", { name: "QR hunt" }).click();
-    await addPicture(first, 5);
-    await stage.cluster.upgradeAndRise();
-    first.on("dialog", (question) => question.accept());
-    await first.reload();
-    await first.getByText("It is kept in this browser until you sign out.").waitFor();
-    await first.close();
-
-    const id = await publishFirst(await signIn(stage, context, "/new"));
-    assert.deepEqual(await filesOf(stage.cluster, id), [(await read(stage.cluster, id)).treasures[0].picture]);
   },
 };
