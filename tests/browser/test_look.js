@@ -107,9 +107,6 @@ export const tests = {
       ...files.filter((file) => file.includes("/words/")).map((file) => [file, `words/${basename(file)}`]),
       ["play/worker.js", "play-worker.js"],
       ["play/browser-check.js", "play-browser-check.js"],
-      // Only open pages of earlier releases load these.
-      ["play/finale.js", "play-finale.js"],
-      ["play/photo.js", "play-photo.js"],
       ["play/preview/frame.js", "preview-frame.js"],
     ]);
     for (const [file, url] of urls) {

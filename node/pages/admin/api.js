@@ -16,8 +16,6 @@ const UPLOAD_PATIENCE_MS = 120_000;
 
 /** A change to a hunt waits up to ten seconds for the ranges. */
 const CHANGE_PATIENCE_MS = 15_000;
-/** From this level on, a hunt can be changed while ranges are missing. Earlier nodes reject `allow_missing`. */
-const LEVEL_ALLOW_MISSING = 12;
 
 /** A change that exceeds the organiser's rate is repeated, if the wait is this short. */
 const THROTTLED_WAIT_S = 3;
@@ -93,11 +91,6 @@ export async function send(method, path, body, headers = {}, patienceMs = undefi
  */
 export const changeHunt = (method, path, file, headers) => send(method, path, file, headers, CHANGE_PATIENCE_MS);
 
-/** @returns {Promise<number>} */
-export const readLevel = async () => (await send("GET", "/v1/cluster")).value.level.level;
-
-export const canAllowMissing = async () => (await readLevel()) >= LEVEL_ALLOW_MISSING;
-
 /**
  * A correction, signed. The body may have a `reason`, which is a Reason.
  * @param {string} method
@@ -126,8 +119,7 @@ export async function readQuotas(id) {
   try {
     return (await send("GET", `/v1/hunts/${id}/organiser`)).value;
   } catch (refusal) {
-    const { status } = /** @type {Refusal} */ (refusal);
-    if (status === 404 || status === 501) return undefined;
+    if (/** @type {Refusal} */ (refusal).status === 404) return undefined;
     throw refusal;
   }
 }

@@ -45,7 +45,7 @@ function Times({ hunt }) {
 /** One server has no alerts, and certificate authorities send no reminders. */
 function CertificateNotice() {
   /** @type {() => Promise<{ cause: string }[] | undefined>} */
-  const readWarnings = async () => (await send("GET", "/v1/cluster")).value.health?.warnings;
+  const readWarnings = async () => (await send("GET", "/v1/cluster")).value.health.warnings;
   const expires = usePolled(readWarnings, 60_000, []).value?.some((one) => one.cause === "certificate_expiring");
   return expires && html`<p class="caution notice" role="status">${w.renewCertificate} <code>certbot renew</code></p>`;
 }
@@ -54,8 +54,6 @@ function CertificateNotice() {
 export function Hunts({ doer }) {
   const { value: hunts, trouble, again } = usePolled(readHunts, 4000, []);
   const usage = useUsage();
-  // During an upgrade, an older node may answer, which does not have the route.
-  const usageTrouble = usage.trouble?.code === "unknown_path" ? undefined : usage.trouble;
   const [asked, ask] = useState(/** @type {Hunt | "new" | undefined} */ (undefined));
   const [original, duplicate] = useState(/** @type {Hunt | undefined} */ (undefined));
   const close = () => {
@@ -70,7 +68,7 @@ export function Hunts({ doer }) {
       <${OpenSaved} id="" doer=${doer} />
       <a class="button main" href="#/new">${hasDraft("") ? w.continueNewHunt : w.newHunt}</a>
     </div>
-    <${Trouble} trouble=${trouble ?? usageTrouble} />
+    <${Trouble} trouble=${trouble ?? usage.trouble} />
     <${CertificateNotice} />
     <${UsageNotice} usage=${usage.value} />
     <${LimitsNotice} usage=${usage.value} />

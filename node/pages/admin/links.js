@@ -1,10 +1,9 @@
 /** The addresses that an organiser hands out, and the reasons why they may not work on a phone. */
 import { html, useState } from "../vendor/preact.js";
-import { useLevel } from "./day/level.js";
 import { organiserOf } from "./session.js";
 import { t } from "./team-rules.js";
 import { w } from "./words.js";
-import { LEVEL_TYPED_CODES, isGeneratedCode } from "../shared/join-link.js";
+import { isGeneratedCode } from "../shared/join-link.js";
 import { isLoopback, publicUrl } from "../shared/public-url.js";
 import { QrCode } from "../shared/qr.js";
 
@@ -40,16 +39,8 @@ export const cardLink = (hunt, { token, code }) => playLink(hunt, "t", token) + 
 /** An address as it is printed for typing. Browsers try HTTPS by themselves. */
 export const typedAddress = (url = publicUrl()) => url.replace(/^https:\/\//, "");
 
-/**
- * Whether the hunt's code leads to it from the start page. Undefined until that is known.
- *
- * @param {Definition} file
- */
-export function useEntersByCode({ join }) {
-  const level = useLevel();
-  if (level === 0) return undefined;
-  return level >= LEVEL_TYPED_CODES && isGeneratedCode(join?.code ?? "");
-}
+/** Whether the hunt's code leads to it from the start page. */
+export const entersByCode = (/** @type {Definition} */ { join }) => isGeneratedCode(join?.code ?? "");
 
 /** @param {{ code?: string }} props A hunt's or a team's code, as it is to be shown. */
 export const TypedCode = ({ code }) =>

@@ -1,7 +1,6 @@
 /** The administrator's dialogs for organiser links: invite somebody to a new hunt, or manage a hunt's link. */
 import { html, useEffect, useState } from "../vendor/preact.js";
 import { PLACEHOLDER, readQuotas, send } from "./api.js";
-import { LEVEL_EVENT_DAY, useLevel } from "./day/level.js";
 import { photoWords } from "./day/photo-words.js";
 import { OnlyThisMachine, SharedLink } from "./links.js";
 import { Dialog, Trouble as ErrorMessage } from "./parts.js";
@@ -45,10 +44,6 @@ async function issue(id, quotas) {
  * @param {Api.OrganiserQuota} quotas
  */
 async function invite(id, title, quotas) {
-  // Below the level of organiser links, this fails before a hunt has been created.
-  await send("GET", `/v1/hunts/${id}/organiser`).catch((/** @type {Refusal} */ refusal) => {
-    if (refusal.status !== 404) throw refusal;
-  });
   await send("PUT", `/v1/hunts/${id}`, {
     hunt: id,
     title,
@@ -83,7 +78,6 @@ const QuotaField = ({ value, min = 1 }) =>
 
 /** @param {{ value?: number }} props */
 const PhotosField = ({ value = DEFAULT_PHOTOS_MIB }) =>
-  useLevel() >= LEVEL_EVENT_DAY &&
   html`<label
       >${photoWords.quota}<input
         name="photos"
@@ -99,7 +93,7 @@ const PhotosField = ({ value = DEFAULT_PHOTOS_MIB }) =>
 /** @type {(fields: FormData) => Api.OrganiserQuota} */
 const quotasIn = (fields) => ({
   players_max: Number(fields.get("quota")),
-  photos_mib: fields.has("photos") ? Number(fields.get("photos")) : undefined,
+  photos_mib: Number(fields.get("photos")),
 });
 
 /** @param {{ link: Link, close: () => void }} props */

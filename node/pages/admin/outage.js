@@ -11,7 +11,7 @@ const HEALTH_MS = 3000;
 /** A node without a quorum still serves old data, and takes seconds to fail other requests. */
 async function checkHealth() {
   const { health } = await ask("/v1/cluster");
-  if (health?.state === "down") throw new Silence(health.text, true);
+  if (health.state === "down") throw new Silence(health.text, true);
   return true;
 }
 

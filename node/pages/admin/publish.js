@@ -87,7 +87,7 @@ export async function readAtLeast(id, version) {
  *
  * @param {string} text
  * @param {Stored} stored
- * @param {boolean} [allowMissing] Publish although ranges are unavailable; see canAllowMissing().
+ * @param {boolean} [allowMissing] Publish although ranges are unavailable.
  * @returns {Promise<Api.Defined>}
  */
 export async function publish(text, stored, allowMissing = false) {

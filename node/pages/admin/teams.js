@@ -13,7 +13,7 @@ import { Silence, sleep } from "../shared/cluster.js";
 
 /**
  * @typedef {With<Partial<Api.Players["players"][0]>, "player" | "found" | "won">} Team
- * @typedef {Pick<Api.Token, "token" | "code">} Card There is no `code` below level 13, or among more than 1000 players.
+ * @typedef {Pick<Api.Token, "token" | "code">} Card There is no `code` among more than 1000 players.
  * @typedef {{ step?: "listing" | "creating" | "starting", done?: number, of?: number, trouble?: Error }} Job
  *
  * @typedef {object} List Teams to create.
@@ -28,8 +28,6 @@ const RETRY_MS = 500;
 const TRIES = 20;
 /** Three of the longest epochs. */
 const EPOCH_WAIT_MS = 1_800_000;
-/** Keys tried for one team: 16 for each range of a cluster with 32. */
-const KEYS_MAX = 512;
 /** Requests for cards at a time. */
 const PARALLEL = 4;
 /** The page of a player who does not exist still has the current epoch. */
@@ -163,8 +161,7 @@ const randomHex = () =>
   [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 
 /**
- * Below level 12, places of `join.max` stay with their range, and the key decides the range. So while places are left,
- * another key may reach one. Once the list is created, nobody has the keys: only a card lets anyone play as its team.
+ * Once the list is created, nobody has the keys: only a card lets anyone play as its team.
  *
  * @param {string} id
  * @param {string} secret The team's.
@@ -173,7 +170,7 @@ const randomHex = () =>
  * @returns {Promise<Team>}
  */
 async function createTeam(id, secret, name, division) {
-  for (let keys = 0; keys < KEYS_MAX; keys++) {
+  for (let keys = 0; keys < TRIES; keys++) {
     const request = { key: `${secret}-${keys}`, name, division };
     try {
       const { value } = await persist(() => send("POST", `/v1/hunts/${id}/join`, request));
@@ -181,8 +178,9 @@ async function createTeam(id, secret, name, division) {
     } catch (error) {
       const { code, message } = /** @type {Refusal} */ (error);
       if (code === "invalid_name") throw new Error(`${name}: ${message}`, { cause: error });
+      if (code === "full") break;
       // The key of a team that has been removed cannot be used again.
-      if (code !== "full" && code !== "unknown_player") throw error;
+      if (code !== "unknown_player") throw error;
     }
   }
   throw new Error(t.noPlace(name));

@@ -37,7 +37,7 @@ async function resolveLink({ scheme, site, hunt, target }) {
 
 /**
  * @param {string} code
- * @returns {Promise<Outcome | undefined>} undefined if the code is wrong, or the node is too old to redeem it
+ * @returns {Promise<Outcome | undefined>} undefined if the code is wrong
  */
 async function redeem(code) {
   /** @type {{ hunt?: string, token?: string, hunts?: string[] }} */

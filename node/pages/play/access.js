@@ -1,6 +1,5 @@
 /**
- * Diagnosis of a rejected player token. It only reads, because joining again to find out would bring an erased player
- * back on a cluster below level 7.
+ * Diagnosis of a rejected player token. It only reads, because joining again to find out could create a player.
  */
 import { ask, findHunt, Problem } from "../shared/cluster.js";
 import { accessAfterRejection } from "./rules.js";
@@ -38,7 +37,7 @@ export async function checkLink(hunt, { player, token }, code) {
 
 /** @typedef {`/v1/hunts/${string}/players/${string}`} PlayerPath */
 /**
- * An older node does not say why it rejects a token. An unknown player's public page is blank.
+ * A node gives no reason for a token that it cannot verify. An unknown player's public page is blank.
  *
  * @param {PlayerPath} path
  */

@@ -12,7 +12,6 @@ import { awaitsStart, lobbyPauseMs, nextAheadMs, nextEnding, poll, repeat } from
 import { clearProof, Proof } from "./proof.js";
 import { isAccepted, isClaim, isUnsolved, isWaiting } from "./rules.js";
 import { clearQueues, localKey, readLocal, writeLocal } from "./store.js";
-import { clockAhead } from "../shared/hunt-model.js";
 
 /** @typedef {import("./identity.js").Me} Me */
 /** @typedef {import("./rules.js").Entry} Entry */
@@ -473,9 +472,7 @@ export class Game {
       const [clusterMs, receivedMs] = [cluster.time_ms, Date.now()];
       notePublicUrl(cluster);
       this.cluster = cluster.cluster_id;
-      this.aheadMs = clusterMs
-        ? nextAheadMs(this.aheadMs, { sentMs, clusterMs, receivedMs })
-        : clockAhead(cluster, receivedMs);
+      this.aheadMs = nextAheadMs(this.aheadMs, { sentMs, clusterMs, receivedMs });
       writeLocal(this.hunt, "ahead", this.aheadMs || undefined);
     }
     this.unknown = info === undefined;

@@ -1,7 +1,4 @@
-/**
- * Guests on /play: joining without a form, under a generated name that the player can change afterwards. A page of
- * 0.5.0 loads this module too, so it may use only what that release exports.
- */
+/** Guests on /play: joining without a form, under a generated name that the player can change afterwards. */
 import { ask } from "../shared/cluster.js";
 import { describeFailure } from "./entrance.js";
 import { game, hunt, phase, view, wording, words } from "./session.js";

@@ -20,8 +20,6 @@ import { readLocal, writeLocal } from "./store.js";
 
 /** Of a join that the cluster is too busy for. */
 const JOIN_ATTEMPTS = 4;
-/** The key picks a range. Below level 12, its share of `join.max` can run out while other ranges have places. */
-const JOIN_KEYS = 24;
 
 /** @param {Uint8Array} bytes */
 function base64url(bytes) {
@@ -88,20 +86,8 @@ export class Identity {
    * @returns {Promise<{ player: string, token: string, name?: string, last_seq: string }>}
    */
   async register(name, code, division) {
-    for (let keys = 1; ; keys++) {
-      if (keys > 1 || this.me.key === undefined)
-        this.update({ key: base64url(crypto.getRandomValues(new Uint8Array(16))) });
-      try {
-        return await this.sendJoin({ key: this.me.key, code, division, ...(name !== "" && { name }) });
-      } catch (error) {
-        const full = error instanceof Problem && error.code === "full";
-        if (!full || this.me.player !== undefined || keys === JOIN_KEYS) throw error;
-      }
-    }
-  }
-
-  /** @param {object} json */
-  async sendJoin(json) {
+    if (this.me.key === undefined) this.update({ key: base64url(crypto.getRandomValues(new Uint8Array(16))) });
+    const json = { key: this.me.key, code, division, ...(name !== "" && { name }) };
     for (let attempt = 1; ; attempt++) {
       try {
         return await ask(`/v1/hunts/${this.hunt}/join`, { method: "POST", json });

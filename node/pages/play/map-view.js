@@ -1,23 +1,18 @@
-/**
- * The player's map on /play, which is loaded on demand. Open pages of earlier releases load it too, so it imports only
- * what those export, and works without props.
- */
+/** The player's map on /play, which is loaded on demand. */
 import { boundsOf, placeOf } from "../shared/map-places.js";
 import { HuntMap, mapWords } from "../shared/map.js";
 import { usePicture } from "../shared/picture.js";
-import { claim } from "./actions.js";
 import { heldPlaces } from "./map.js";
 import { askForPosition, usePosition } from "./place.js";
 import { isAccepted } from "./rules.js";
-import { game, hunt, say, titleOfTreasure, view } from "./session.js";
-import * as treasures from "./treasures.js";
+import { game, hunt, titleOfTreasure, view } from "./session.js";
+import { savedFor } from "./treasures.js";
 import { phaseOf } from "../shared/hunt-model.js";
 import { html } from "../vendor/preact.js";
 
 export { loadMap } from "../shared/map.js";
 
 /** @typedef {import("../shared/map-canvas.js").Mark} Mark */
-/** @typedef {import("../shared/map-places.js").Flat} Flat */
 /** @typedef {import("../shared/map-places.js").Plane} Plane */
 
 /** The most misses that the map marks. */
@@ -25,25 +20,6 @@ const MISSES_MAX = 12;
 
 /** In metres: how much of the streets around a single station is shown. */
 const REACH = 90;
-
-/** @type {((place: Flat) => void) | undefined} set while a page of an earlier release waits for the place of a code */
-let waiting;
-
-/** @returns {Promise<Flat>} the next tap, for a page of an earlier release */
-export function askForPlace() {
-  say(mapWords.tapForCode);
-  return new Promise((resolve) => (waiting = resolve));
-}
-
-/** @type {NonNullable<Props["onPick"]>} On a page of an earlier release, a tap on a plan is a claim. */
-function claimAtOnce(place, mark) {
-  const action = mark?.kind === "place" ? mark.at : place;
-  if (!("x" in action)) return;
-  const open = mark?.kind === "place" ? game.page?.open.find(({ id }) => id === mark.id) : undefined;
-  if (waiting) waiting(action);
-  else if (!open?.by_code && !open?.by_answer && !open?.photo) claim({ action });
-  waiting = undefined;
-}
 
 /**
  * An id often names the place, so it labels only a place that is shown anyway.
@@ -59,7 +35,7 @@ function targetsOf(plane, open) {
       const { id, title, radius = 0, display } = one;
       const at = placeOf(plane, one);
       if (at !== undefined)
-        return [{ id, kind: "place", at, radius, label: titleOfTreasure(id), saved: !!treasures.savedFor?.(one) }];
+        return [{ id, kind: "place", at, radius, label: titleOfTreasure(id), saved: !!savedFor(one) }];
       const [centre, reach] = [placeOf(plane, display?.area?.at), display?.area?.radius];
       if (centre === undefined || typeof reach !== "number" || reach <= 0) return [];
       return [{ id, kind: "area", at: centre, radius: reach, label: title ?? `${mapWords.area} ${++untitled}` }];
@@ -100,14 +76,14 @@ function missesOf() {
  * @typedef {object} Props
  * @property {Api.OpenTreasure} [next] the station to highlight
  * @property {boolean} [isAlone] no other open station is marked
- * @property {boolean} [streets]
+ * @property {boolean} streets
  * @property {import("../vendor/preact.js").VNode} [me] stands for the player, or for their marker on a plan
- * @property {import("../shared/map.js").Props["onPick"]} [onPick]
+ * @property {import("../shared/map.js").Props["onPick"]} onPick
  * @property {unknown} [children] shown on the map
  */
 
 /** @param {Props} props */
-export function PlayMap({ next, isAlone, streets = true, me, onPick = claimAtOnce, children }) {
+export function PlayMap({ next, isAlone, streets, me, onPick, children }) {
   const { info, page } = game;
   const plan = usePicture(hunt, info?.display?.map?.picture);
   const over = info === undefined || phaseOf(info, game.now()) === "over";

@@ -68,8 +68,6 @@ export function supplyPlace(place) {
 export async function placeOnMap(candidates) {
   const placed = candidates.filter((open) => !open.placeless);
   if (game.info?.plane !== "flat" || placed.length === 0 || !hasBackground()) return undefined;
-  // An older node does not say which treasures have no place.
-  if (placed[0].by_code && !game.info.placed_codes) return undefined;
   const [{ x, y }] = placed;
   if (placed.length === 1 && x !== undefined && y !== undefined) return { x, y };
   view.placing?.(undefined);

@@ -2,7 +2,7 @@
  * The upload lane: the rules of photo-rules.js, applied to the phone's storage and the cluster.
  *
  * A photo's body is stored beside its queue, under the queue's key and its id. One transaction therefore adds both, and
- * whatever deletes a player's queue deletes their photos, also in a page of an earlier release.
+ * whatever deletes a player's queue deletes their photos.
  */
 import { ask, backoffMs, Problem, Silence } from "../shared/cluster.js";
 import * as rules from "./photo-rules.js";

@@ -1,9 +1,9 @@
 /**
  * The state machine of a phone's waiting photos. Like rules.js, it does no I/O.
  *
- * Photos wait in `state.photos`, which the queue of actions and the pages of earlier releases leave alone. Only the
- * oldest is worked on, and only while no action waits. Its upload yields a ticket, with which it enters that queue as
- * an ordinary claim. It stays in `photos` until the claim has ended, since a ticket can expire.
+ * Photos wait in `state.photos`, which the queue of actions leaves alone. Only the oldest is worked on, and only while
+ * no action waits. Its upload yields a ticket, with which it enters that queue as an ordinary claim. It stays in
+ * `photos` until the claim has ended, since a ticket can expire.
  */
 import { differ, enqueue, heldMs, isFinalError, isWaiting, lostTicket } from "./rules.js";
 

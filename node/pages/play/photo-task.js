@@ -64,7 +64,7 @@ export function review() {
     const key = `${id} ${photo?.tries_left}`;
     if (!photo?.rejected || announced.has(key) || waitingFor(id) || phase() === "over") continue;
     announced.add(key);
-    // The decision has a notice of its own, unless the node is too old to report it.
+    // The decision has a notice of its own, if the player's page still lists it.
     sayBriefly(() => w.about(titleOfTreasure(id), w.rejected), false, decisionsOn(id).length > 0);
   }
 }

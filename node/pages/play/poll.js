@@ -1,5 +1,5 @@
 /** The reads with which /play follows its player: the periodic poll, and the neighbours at any rank. */
-import { ask, Problem } from "../shared/cluster.js";
+import { ask } from "../shared/cluster.js";
 import { nextBoard, phaseOf, standingOf } from "../shared/hunt-model.js";
 
 /** @typedef {import("./identity.js").Me} Me */
@@ -130,14 +130,6 @@ export function fetchNeighbours(hunt, { player, token }) {
  * @param {Me} me
  * @returns {Promise<import("./game.js").Page>}
  */
-export async function poll(hunt, me) {
-  const path = `/v1/hunts/${hunt}/players/${me.player}`;
-  try {
-    return await ask(`${path}?info=true&neighbours=${NEIGHBOURS}`, { token: me.token });
-  } catch (error) {
-    if (!(error instanceof Problem && error.code === "unknown_field")) throw error;
-  }
-  // A node of an older release has no cheaper source of the number of players, or of whether the result is final.
-  const page = await ask(path, { token: me.token });
-  return { ...page, neighbours: await fetchNeighbours(hunt, me).catch(() => undefined) };
+export function poll(hunt, { player, token }) {
+  return ask(`/v1/hunts/${hunt}/players/${player}?info=true&neighbours=${NEIGHBOURS}`, { token });
 }

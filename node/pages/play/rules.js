@@ -279,8 +279,7 @@ function postpone(state, entry, hunt, { why, delayMs, nowMs, ownClock }) {
 function awaitToken(state, entry, hunt, nowMs) {
   const { rate, timing } = hunt;
   const tokenMs = rate === undefined ? RETRY_MS : Math.ceil(rate.per_ms / rate.claims);
-  // An older node reports neither `rate` nor `timing`.
-  const ownClock = timing === "player" || rate === undefined;
+  const ownClock = timing === "player";
   // Another phone of the same player may have drained the bucket much later than this claim was made.
   const catchUpMs = Math.min(tokenMs * 2 ** (entry.retries ?? 0), corrected(entry, nowMs) - entry.time_ms);
   postpone(state, entry, hunt, { why: "rate", delayMs: Math.max(tokenMs, ownClock ? catchUpMs : 0), nowMs, ownClock });
@@ -424,8 +423,7 @@ export function markTold(state, ids) {
 
 /**
  * granted: the token works. replaced: the organiser has issued another one. restored: the cluster was restored from a
- * backup that does not have the player. reset: the hunt was run again, or re-created. gone: the player was erased, or
- * an older node cannot tell that from a reset.
+ * backup that does not have the player. reset: the hunt was run again, or re-created. gone: the player was erased.
  *
  * @typedef {"granted" | "replaced" | "restored" | "reset" | "gone"} Access
  */

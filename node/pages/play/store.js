@@ -111,8 +111,8 @@ export function withQueues(work) {
 }
 
 /**
- * The pages of release 0.2.0 keep one record per claim in a database per hunt. One of them may still be open in another
- * tab, where it would block a new version of that database.
+ * The queue as release 0.2.0 has stored it: one record per claim, in a database per hunt. A claim expires only if its
+ * hunt says so, so one that a phone still holds can count.
  *
  * @template T
  * @param {string} hunt

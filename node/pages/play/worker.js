@@ -171,12 +171,8 @@ async function renew({ language, ...asked }) {
   const paths = before.length > 0 ? await pathsIn(before[0]) : [];
   const languages = new Set(paths.filter((path) => path.startsWith(WORDS)).map((path) => path.slice(-5, -3)));
   if (language !== undefined) languages.add(language);
-  // The page of release 0.2.0 has its two languages in one file, and never names the one in use.
-  if (paths.includes("/pages/play-words.js")) languages.add("en").add("de");
-  // Only the workers of 0.5.0 and earlier keep the icon. They cannot add a part once the nodes are upgraded (site.c).
-  const takesAll = paths.includes(pathOf("icon.svg"));
   const parts = /** @type {(keyof typeof PARTS)[]} */ (Object.keys(PARTS))
-    .filter((part) => takesAll || asked[part] || paths.includes(pathOf(PARTS[part].files[0])))
+    .filter((part) => asked[part] || paths.includes(pathOf(PARTS[part].files[0])))
     .map((part) => PARTS[part]);
   const tables = [...new Set(["play", "map", ...parts.flatMap(({ words }) => words)])];
   const texts = [...languages].flatMap((one) => tables.map((table) => `${WORDS}${table}-${one}.js`));
@@ -222,7 +218,7 @@ const isPart = (path) => path.startsWith(`${BASE_PATH}/pages/`);
 
 /*
  * The page names its language during the first renewal, and the installation waits for that one too. The worker then
- * takes over as soon as it can, because those of 0.4.0 and earlier serve only the files that they list.
+ * takes over as soon as it can, because only it knows the parts of its release.
  */
 worker.addEventListener("install", (/** @type {any} */ event) => {
   worker.skipWaiting();

@@ -13,7 +13,7 @@ function Invitation({ view, hunt: { hunt: id, join_code }, secret }) {
   const [url, open] = [view.standIn ?? publicUrl(), join_code !== undefined];
   const address = withJoinCode(`${url}/play/${id}`, open ? "" : secret);
   const known = join_code ?? secret;
-  const entersByCode = view.typedCodes && isGeneratedCode(known);
+  const entersByCode = isGeneratedCode(known);
   const code = entersByCode || !open ? known : "";
   const { host, pathname } = new URL(url);
   const site = html`${host}<wbr />${pathname.replace(/\/$/, "")}`;

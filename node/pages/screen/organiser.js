@@ -24,7 +24,6 @@ import { earliestStart, startKeys } from "../shared/start-rules.js";
 export const ROSTER_MAX = 1000;
 /** A page of players may be short. */
 const PAGES_MAX = 20;
-const LEVEL_ALLOW_MISSING = 12;
 const START_TRIES = 3;
 /** @type {(keyof Api.Hunt)[]} The members of a hunt's response that are not keys of its file. */
 const STATE = ["version", "active_from_epoch", "play", "paused_since_ms", "message"];
@@ -106,8 +105,7 @@ export async function readTeams(hunt) {
  * @param {string} hunt
  */
 export async function startNow(hunt) {
-  const { epoch_ms, level } = await learnNodes();
-  const query = (level?.level ?? 0) >= LEVEL_ALLOW_MISSING ? "?allow_missing=true" : "";
+  const { epoch_ms } = await learnNodes();
   for (let tries = 1; ; tries++) {
     const { status, headers, text } = await send(`/v1/hunts/${hunt}`, { token: tokenFor(hunt), personal: true });
     const stored = /** @type {Api.Hunt & Partial<Api.Problem>} */ (JSON.parse(text));
@@ -117,7 +115,7 @@ export async function startNow(hunt) {
     const json = { ...stored, ...startKeys(stored, earliestStart(now, epoch_ms), false) };
     for (const key of STATE) delete json[key];
     try {
-      return await askAsOrganiser(hunt, query, {
+      return await askAsOrganiser(hunt, "?allow_missing=true", {
         method: "PUT",
         json,
         headers: { "If-Match": headers.get("ETag") ?? "" },

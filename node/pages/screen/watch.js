@@ -3,7 +3,7 @@
 import { BASE_URL } from "../shared/base.js";
 import { ask, findHunt, learnNodes, nodesInTurn, Problem, skipNode, sleep } from "../shared/cluster.js";
 import { follow } from "../shared/event-feed.js";
-import { isThisMachine, LEVEL_TYPED_CODES } from "../shared/join-link.js";
+import { isThisMachine } from "../shared/join-link.js";
 import { isLoopback, notePublicUrl, publicUrl } from "../shared/public-url.js";
 import {
   addFind,
@@ -34,7 +34,6 @@ import { readDetails, readTeams, ROSTER_MAX, tokenFor } from "./organiser.js";
  * @property {boolean} missing There is no such hunt.
  * @property {boolean} silent No node has answered for a while.
  * @property {boolean} [down] Nodes respond, but the cluster has no quorum.
- * @property {boolean} [typedCodes] The start page redeems generated join codes.
  * @property {boolean} told The hunt tells finds to everybody.
  * @property {import("../shared/hunt-model.js").Board} [board]
  * @property {Map<string, Entry>} before The board before this one.
@@ -96,8 +95,8 @@ function standInAmong(members) {
   return members.find((member) => member.state === "alive" && isUsable(member.public))?.public;
 }
 
-const isDown = (/** @type {{ health?: { state: string } }} */ { health }) =>
-  health?.state === "down" || health?.state === "unknown";
+const isDown = (/** @type {{ health: { state: string } }} */ { health }) =>
+  health.state === "down" || health.state === "unknown";
 
 class Watcher {
   /**
@@ -174,8 +173,7 @@ class Watcher {
     notePublicUrl(cluster);
     const other = cluster.cluster_id !== this.cluster;
     this.cluster = cluster.cluster_id;
-    const typedCodes = (cluster.level?.level ?? 0) >= LEVEL_TYPED_CODES;
-    this.set({ epochMs: cluster.epoch_ms, ahead: clockAhead(cluster, Date.now()), typedCodes });
+    this.set({ epochMs: cluster.epoch_ms, ahead: clockAhead(cluster, Date.now()) });
     if (isDown(cluster)) void this.run(this.readHealth);
     return other;
   }
@@ -203,9 +201,9 @@ class Watcher {
 
   /** @param {Hunt | undefined} hunt */
   async takeHunt(hunt) {
-    const { hunt: held, epochMs, ahead, typedCodes, down } = this.view;
+    const { hunt: held, epochMs, ahead, down } = this.view;
     const runAgain = Number(hunt?.first_epoch) > Number(held?.first_epoch);
-    if (hunt === undefined || runAgain) this.view = { ...NOTHING, epochMs, ahead, typedCodes, down };
+    if (hunt === undefined || runAgain) this.view = { ...NOTHING, epochMs, ahead, down };
     if (hunt === undefined) return this.set({ missing: true });
     const older = held !== undefined && Number(hunt.active_from_epoch) < Number(held.active_from_epoch);
     if (older && !(await this.readCluster())) return skipNode();

@@ -97,8 +97,7 @@ function remembered() {
 /** Asks which nodes there are, for when this one is gone. Resolves to the cluster's description. */
 export async function learnNodes() {
   /** @type {{ cluster_id: string, epoch: string, epoch_ms: number, members: { public?: string, state: string }[],
-   *           time_ms?: number, level?: { level: number },
-   *           health?: { state: "healthy" | "degraded" | "down" | "unknown", down: string[] } }} */
+   *           time_ms: number, health: { state: "healthy" | "degraded" | "down" | "unknown", down: string[] } }} */
   const cluster = await ask("/v1/cluster");
   const others = cluster.members
     .filter((member) => member.state !== "left")
@@ -234,22 +233,7 @@ export async function ask(path, asking) {
 }
 
 /**
- * The hunt's entry in the list of hunts, for a node without `/info`. A node that is catching up lists too few, so
- * absence is confirmed with a request that such a node does not answer from its own state.
- *
- * @param {string} id
- * @returns {Promise<any>}
- */
-async function findHuntInList(id) {
-  const { hunts } = await ask("/v1/hunts");
-  const hunt = hunts.find((/** @type {{ hunt: string }} */ one) => one.hunt === id);
-  if (hunt !== undefined || (await send(`/v1/hunts/${id}/leaderboard?limit=1`)).status >= 400) return hunt;
-  skipNode();
-  throw new Silence("the node has not received the hunt yet", true);
-}
-
-/**
- * The hunt's public description; undefined if there is no such hunt. An older node gives only the members of the list.
+ * The hunt's public description; undefined if there is no such hunt.
  *
  * @param {string} id
  * @returns {Promise<any>}
@@ -259,7 +243,6 @@ export async function findHunt(id) {
     return await ask(`/v1/hunts/${id}/info`);
   } catch (error) {
     if (!(error instanceof Problem)) throw error;
-    if (error.code === "unknown_path") return findHuntInList(id);
     if (error.code === "unknown_hunt" || error.code === "malformed") return undefined;
     throw error;
   }

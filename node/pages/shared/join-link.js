@@ -20,9 +20,6 @@ export function givenJoinCode() {
   return code.length <= CODE_LENGTH_MAX ? code : "";
 }
 
-/** From this level on, every node redeems codes that are typed on the start page, and teams have one. */
-export const LEVEL_TYPED_CODES = 13;
-
 /** Whether a join code is a generated one. Only those lead from the start page to their hunt. */
 export const isGeneratedCode = (/** @type {string} */ code) =>
   /^[CDFGHJKMNPRTWXY34679]{12}$/i.test(code.replace(/[ -]/g, ""));

@@ -75,7 +75,7 @@ test("an expired or invalid ticket is dropped without a message, and the photo i
   );
 });
 
-test("a photo is uploaded again if an earlier release has ended or pruned its expired claim", () => {
+test("a photo is uploaded again if the stored queue has ended or pruned its expired claim", () => {
   for (const end of [(entries) => Object.assign(entries[0], { result: EXPIRED, untold: true }), (all) => all.pop()]) {
     const phone = new Phone();
     const id = phone.take("oak");

@@ -12,7 +12,7 @@ const { endKeys } = await import(new URL("end-rules.js", DAY));
 const { mergeCredits, rowsOf } = await import(new URL("progress-rules.js", DAY));
 const { voucherCodeOf } = await import(new URL("voucher-code.js", DAY));
 
-const wrong = (player, answer, more) => ({ player, answer, treasure: "a", ...more });
+const wrong = (player, answer, more) => ({ player, answer, form: answer.toLowerCase(), treasure: "a", ...more });
 const summary = (groups) => groups.map(({ answer, cut, players }) => [answer, cut, players.map((one) => one.player)]);
 
 test("answers of one form are one group, which is accepted if the server finds it right", () => {
@@ -38,11 +38,11 @@ test("an interval is stated only for a number with one reading", () => {
   for (const text of ["1,000", "1.000", "1/2", "15 m", "007"]) assert.equal(intervalOf(1, text), undefined, text);
 });
 
-test("without forms, answers that differ in case or spaces are one group, in which a team counts once", () => {
-  const answers = [wrong(1, "5.0"), wrong(1, "Élan  vital"), wrong(1, "ÉLAN VITAL"), wrong(2, "e\u0301lan\u00a0vital")];
+test("a team counts once in a group, and an answer that was cut has a group of its own", () => {
+  const answers = [wrong(1, "5.0"), wrong(1, "Élan vital"), wrong(1, "ÉLAN VITAL"), wrong(2, "élan vital")];
   answers.push(wrong(2, "50"), wrong(3, "50", { treasure: "b" }), wrong(3, "5.0", { cut: true }));
   assert.deepEqual(summary(groupsOf({ id: "a" }, answers)), [
-    ["Élan  vital", false, [1, 2]],
+    ["Élan vital", false, [1, 2]],
     ["5.0", false, [1]],
     ["50", false, [2]],
     ["5.0", true, [3]],
@@ -81,7 +81,7 @@ test("a voided or lost claim holds nothing, and a skip is no find", () => {
   assert.deepEqual(holders, { found: new Set([1, 4, 7]), skipped: new Set([2]), failed: new Set([3]) });
 });
 
-test("an accepted answer can improve on a later find only if the grant is backdated", () => {
+test("an accepted answer can improve on a later find", () => {
   const finds = [
     { hlc: "100" },
     { hlc: "100", as_of: "20" },
@@ -93,8 +93,7 @@ test("an accepted answer can improve on a later find only if the grant is backda
     { id: "a" },
     ["20", "40"].flatMap((hlc) => finders.map(({ player }) => wrong(player, "L", { hlc }))),
   );
-  assert.deepEqual(creditedAmong(players, finders, true), new Set([1]));
-  assert.deepEqual(creditedAmong(players, finders, false), new Set([0, 1, 2]));
+  assert.deepEqual(creditedAmong(players, finders), new Set([1]));
 });
 
 test("no grant is offered for a prize, for a removed station, or for a back end's players", () => {

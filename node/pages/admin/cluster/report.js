@@ -61,7 +61,7 @@ export async function readCluster(request, node, withHistory) {
     throw new NoReport([...new Set([body.detail ?? `HTTP ${status}`, ...warnings])]);
   }
   // The node is not in the cluster at present, so its view is old.
-  if ((body.health?.state ?? "unknown") === "unknown") throw new NoReport(await readWarnings(request, node));
+  if (body.health.state === "unknown") throw new NoReport(await readWarnings(request, node));
   const cluster = /** @type {Api.Cluster} */ (body);
   cluster.members.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
   return cluster;

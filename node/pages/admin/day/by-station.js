@@ -3,7 +3,7 @@ import { html, useState } from "../../vendor/preact.js";
 import { Accept } from "./accept.js";
 import { useFollowing } from "./day.js";
 import { amend } from "./ending.js";
-import { WRONG_ANSWERS_MAX, canBackdate, readWrongAnswers } from "./grants.js";
+import { WRONG_ANSWERS_MAX, readWrongAnswers } from "./grants.js";
 import { LateAnswers } from "./late-answers.js";
 import { ROWS, usePager } from "./pager.js";
 import { Badge, Trouble as ErrorMessage } from "../parts.js";
@@ -36,9 +36,6 @@ import { stationTitle } from "../../shared/names.js";
  * @typedef {{ day: Day, station: Station, group: Group, groups: Group[], credits: Credits,
  *   finders: Finders["finders"] }} Answer
  */
-
-/** The page of release 0.4.0 imports this. */
-export { Typed };
 
 /** Further wrong answers of a station are shown on request, and further names are only counted. */
 const SHOWN = 5;
@@ -92,17 +89,15 @@ function Choices({ station, groups, found }) {
 /**
  * @param {boolean} grantable
  * @param {Finders | undefined} page
- * @param {boolean | undefined} backdates
  * @returns {Credits}
  */
-function useCredits(grantable, page, backdates) {
+function useCredits(grantable, page) {
   // The finders follow only with the next leaderboard, and may be too many to read.
   const [settled, setSettled] = useState(/** @type {Set<string>} */ (new Set()));
-  const known = page !== undefined && backdates !== undefined;
   return {
-    known,
+    known: page !== undefined,
     lackingIn({ key, players }) {
-      const credited = known ? creditedAmong(players, page.finders, backdates) : undefined;
+      const credited = page && creditedAmong(players, page.finders);
       return players.filter(({ player }) => grantable && !credited?.has(player) && !settled.has(`${player} ${key}`));
     },
     settle: (groups, player) =>
@@ -110,13 +105,12 @@ function useCredits(grantable, page, backdates) {
   };
 }
 
-/** @param {{ day: Day, station: Station, groups: Group[], page?: Finders, players?: Set<string>,
- *   backdates?: boolean }} props */
-function Station({ day, station, groups, page, players, backdates }) {
+/** @param {{ day: Day, station: Station, groups: Group[], page?: Finders, players?: Set<string> }} props */
+function Station({ day, station, groups, page, players }) {
   const [shown, setShown] = useState(SHOWN);
   const holders = page && holdersOf(page.finders);
   const credited = page && { finders: datedFinders(day.file, station, page.finders) };
-  const credits = useCredits(canGrant(day.file, station), credited, backdates);
+  const credits = useCredits(canGrant(day.file, station), credited);
   const sizeOf = (/** @type {Set<string>} */ set) => [...set].filter((player) => players?.has(player) ?? true).length;
   const facts = Object.entries(holders ?? {}).flatMap(([kind, set]) => {
     const size = sizeOf(set);
@@ -170,7 +164,6 @@ function KeepAnswers({ hunt, file, again, doer }) {
 export function ByStation({ roster, events, ...day }) {
   const { hunt, file, board } = day;
   const { value: wrong, trouble } = useFollowing(() => readWrongAnswers(hunt.hunt), board?.epoch);
-  const backdates = useFollowing(canBackdate, undefined).value;
   const stations = /** @type {Station[]} */ ([...file.treasures, ...(file.retired ?? [])]).filter(
     (one, at, all) => at < file.treasures.length || all.findIndex(({ id }) => id === one.id) === at,
   );
@@ -194,7 +187,7 @@ export function ByStation({ roster, events, ...day }) {
     <${LateAnswers} ...${day} roster=${roster} />
     <ol class="by-station" role="list" tabindex="-1" ref=${list}>
       ${inView.map((station) => {
-        const view = { day, station, players, backdates, groups: groupsOf(station, wrong?.list ?? []) };
+        const view = { day, station, players, groups: groupsOf(station, wrong?.list ?? []) };
         return html`<${Station} key=${station.id} ...${view} page=${pages.get(station.id)} />`;
       })}
     </ol>

@@ -1,7 +1,6 @@
 /** The button and the dialog that create a desk link, or end all of them. */
 import { html, useState } from "../../vendor/preact.js";
 import { send } from "../api.js";
-import { LEVEL_EVENT_DAY, LEVEL_GIFTS, useLevel } from "./level.js";
 import { OnlyThisMachine, SharedLink } from "../links.js";
 import { Dialog } from "../parts.js";
 import { moment, w as common } from "../words.js";
@@ -21,7 +20,6 @@ function durationOf(/** @type {number} */ hours) {
 
 /** @param {{ id: string, doer: Notifier, close: () => void }} props */
 function DeskLinkDialog({ id, doer, close }) {
-  const canEnd = useLevel() >= LEVEL_GIFTS;
   const [ending, setEnding] = useState(false);
   const [issued, setIssued] = useState(/** @type {{ token: string, expires_ms: number } | undefined} */ (undefined));
   const act = async (/** @type {FormData} */ fields) => {
@@ -51,18 +49,13 @@ function DeskLinkDialog({ id, doer, close }) {
         ${HOURS.map(option)}
       </select></label
     >
-    ${
-      canEnd
-        ? html`<p><button type="button" class="plain" onClick=${() => setEnding(true)}>${w.desk.endAll}…</button></p>`
-        : html`<p class="quiet">${w.desk.revokeHelp}</p>`
-    }
+    <p><button type="button" class="plain" onClick=${() => setEnding(true)}>${w.desk.endAll}…</button></p>
   <//>`;
 }
 
 /** @param {{ id: string, doer: Notifier }} props `id` is the hunt's. */
 export function DeskLink({ id, doer }) {
   const [open, setOpen] = useState(false);
-  if (useLevel() < LEVEL_EVENT_DAY) return null;
   return html`<button onClick=${() => setOpen(true)}>${w.desk.link}…</button>
     ${open && html`<${DeskLinkDialog} id=${id} doer=${doer} close=${() => setOpen(false)} />`}`;
 }

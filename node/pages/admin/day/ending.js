@@ -1,14 +1,10 @@
 /** The changes to a hunt that end an event: freeze the board, close the hunt, stop waiting for late finds, reveal. */
-import { canAllowMissing } from "../api.js";
 import { endKeys } from "./end-rules.js";
 import { publish, read } from "../publish.js";
 import { w } from "../words.js";
 import { toYaml } from "../yaml.js";
 import { send, sleep } from "../../shared/cluster.js";
 import { phaseOf } from "../../shared/hunt-model.js";
-
-/** The page of release 0.4.0 imports this. */
-export { atLatest } from "./end-rules.js";
 
 /** Another version may be on its way, or the node that was read may lag. */
 const TRIES = 8;
@@ -39,14 +35,13 @@ export async function readClockAhead(id) {
  * @returns {Promise<{ value: Pick<Api.Defined, "version"> & Partial<Api.Defined>, before: Definition }>}
  */
 export async function amend(id, keysFor) {
-  const allowMissing = await canAllowMissing();
   for (let tries = 1; ; tries++) {
     const stored = await read(id);
     if (!stored.hunt) throw new Error(w.noSuchHunt);
     const members = Object.entries({ ...stored.hunt, ...keysFor(stored.hunt) });
     try {
       const file = toYaml(Object.fromEntries(members.filter(([, value]) => value !== undefined)));
-      return { value: await publish(file, stored, allowMissing), before: stored.hunt };
+      return { value: await publish(file, stored, true), before: stored.hunt };
     } catch (error) {
       const { status } = /** @type {Refusal} */ (error);
       if ((status !== 409 && status !== 412) || tries === TRIES) throw error;

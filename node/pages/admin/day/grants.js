@@ -1,5 +1,5 @@
 /** The requests that rescue a game: reading wrong answers, accepting one, and granting stations. All are idempotent. */
-import { correct, readLevel } from "../api.js";
+import { correct } from "../api.js";
 import { amend } from "./ending.js";
 import { getWithRetries, pagesOf, withRetries } from "../lists.js";
 import { ANSWERS_MAX, groupsOf, obstacleTo } from "./rescue-rules.js";
@@ -13,22 +13,18 @@ import { sleep } from "../../shared/cluster.js";
 export const WRONG_ANSWERS_MAX = 5000;
 /** Grants in progress at a time. */
 const LANES = 4;
-/** From this level on, a grant can stand for an earlier attempt. */
-const LEVEL_AS_OF = 13;
 /** How long to wait for a node to learn of a version that has just been published. */
 const CATCH_UP_TRIES = 20;
 const CATCH_UP_MS = 250;
 
-export const canBackdate = async () => (await withRetries(readLevel)) >= LEVEL_AS_OF;
-
 /**
- * The earliest wrong answers. Resolves to undefined if the cluster's level is too low for them, and so for grants.
+ * The earliest wrong answers.
  *
  * @param {string} hunt
  * @param {{ player?: string, late?: boolean, max?: number, signal?: AbortSignal }} options With `late`, it lists the
  *   answers that arrived after the end instead.
- * @returns {Promise<{ list: WrongAnswer[], complete: boolean, full: boolean, version: number } | undefined>}
- *   `version` is the oldest by which a page was judged. Release 0.4.0 judges none.
+ * @returns {Promise<{ list: WrongAnswer[], complete: boolean, full: boolean, version: number }>}
+ *   `version` is the oldest by which a page was judged.
  */
 export async function readWrongAnswers(hunt, { player, late, max = WRONG_ANSWERS_MAX, signal } = {}) {
   /** @type {WrongAnswer[]} */
@@ -37,17 +33,11 @@ export async function readWrongAnswers(hunt, { player, late, max = WRONG_ANSWERS
   let version = Infinity;
   /** @type {"" | `?${string}`} */
   const query = late ? "?late=true" : player ? `?player=${player}` : "";
-  try {
-    for await (const page of pagesOf(`/v1/hunts/${hunt}/wrong-answers${query}`, signal)) {
-      list.push(...page.wrong_answers);
-      full ||= page.full === true;
-      version = Math.min(version, page.version ?? Infinity);
-      if (list.length > max) return { list: list.slice(0, max), complete: false, full, version };
-    }
-  } catch (error) {
-    const { code } = /** @type {Refusal} */ (error);
-    if (code === "not_supported" || code === "unknown_path") return undefined;
-    throw error;
+  for await (const page of pagesOf(`/v1/hunts/${hunt}/wrong-answers${query}`, signal)) {
+    list.push(...page.wrong_answers);
+    full ||= page.full === true;
+    version = Math.min(version, page.version);
+    if (list.length > max) return { list: list.slice(0, max), complete: false, full, version };
   }
   return { list, complete: true, full, version };
 }
@@ -62,8 +52,8 @@ export async function readWrongAnswers(hunt, { player, late, max = WRONG_ANSWERS
 export async function readRightGroups(hunt, station, version) {
   for (let tries = 1; ; tries++) {
     const wrong = await readWrongAnswers(hunt);
-    if (!wrong || wrong.version >= version || tries === CATCH_UP_TRIES)
-      return groupsOf(station, wrong?.list ?? []).filter((one) => one.right);
+    if (wrong.version >= version || tries === CATCH_UP_TRIES)
+      return groupsOf(station, wrong.list).filter((one) => one.right);
     await sleep(CATCH_UP_MS);
   }
 }
@@ -142,13 +132,12 @@ async function countAnswer(hunt, { player, time_ms }, station, body) {
  */
 export async function grantAll(hunt, players, station, settled, reason = w.acceptedReason) {
   const waiting = [...players];
-  const backdates = players.length > 0 && (await canBackdate());
   let granted = 0;
   const work = async () => {
     for (let one; (one = waiting.shift());) {
       const { player, hlc } = one;
       try {
-        await countAnswer(hunt, one, station.id, { as_of: backdates ? hlc : undefined, reason });
+        await countAnswer(hunt, one, station.id, { as_of: hlc, reason });
         granted++;
       } catch (error) {
         const { code } = /** @type {Refusal} */ (error);

@@ -3,7 +3,6 @@ import { html } from "../../vendor/preact.js";
 import { isPlaceholder } from "../api.js";
 import { Joining } from "./joining.js";
 import { OnlyThisMachine, PositionNeedsHttps } from "../links.js";
-import { LEVEL_EVENT_DAY, useLevel } from "./level.js";
 import { Lobby } from "./lobby.js";
 import { ReadyTeams } from "./ready.js";
 import { reuseWords } from "../reuse-words.js";
@@ -30,7 +29,6 @@ function Stations({ hunt, file }) {
 /** @param {Day} day */
 export function Invite(day) {
   const { hunt, file, board } = day;
-  const level = useLevel();
   /** @type {(text: string, href: string, label: string) => unknown} */
   const obstacle = (text, href, label) =>
     html`<div class="trouble obstacle">
@@ -43,8 +41,7 @@ export function Invite(day) {
   const stations = html`<${Stations} key="stations" ...${day} />`;
   const phase = phaseOf(hunt, Date.now());
   const forTeams = file.look?.teams && file.join;
-  const ready =
-    forTeams && level >= LEVEL_EVENT_DAY && phase !== "over" && html`<${ReadyTeams} key="ready" ...${day} />`;
+  const ready = forTeams && phase !== "over" && html`<${ReadyTeams} key="ready" ...${day} />`;
   // With cards only, the list of teams has everyone.
   const hasArrivals = phase === "early" && file.join && !ready && !(forTeams && file.join.closed);
   const lobby = hasArrivals && html`<${Lobby} key="lobby" ...${day} />`;

@@ -1,7 +1,7 @@
 /** The Joining card: the link with which players join, or why they cannot and how to change that. */
 import { html, useState } from "../../vendor/preact.js";
 import { amend } from "./ending.js";
-import { SharedLink, TypedCode, joinLink, lendLink, useEntersByCode } from "../links.js";
+import { SharedLink, TypedCode, entersByCode, joinLink, lendLink } from "../links.js";
 import { Dialog } from "../parts.js";
 import { rescueWords } from "./rescue-words.js";
 import { t } from "../team-rules.js";
@@ -104,14 +104,13 @@ function LentDevice({ hunt, file }) {
 /** @param {Day & { file: With<Definition, "join"> }} day */
 function Link({ hunt, file }) {
   const { code, open } = file.join;
-  const entersByCode = useEntersByCode(file);
   const isEarly = phaseOf(hunt, Date.now()) === "early";
   const early = hunt.lobby ? t.inLobby : t.early(moment(hunt.opens_at_ms ?? 0));
   return html`<${SharedLink} link=${joinLink(file)} label=${w.playLink} title=${hunt.title ?? hunt.hunt}>
       <a class="button" href=${`#/hunt/${hunt.hunt}/poster`}>${t.printPoster}</a>
     <//>
     ${
-      entersByCode
+      entersByCode(file)
         ? html`<${TypedCode} code=${readableCode(code)} />`
         : !open &&
           html`<p>

@@ -2,7 +2,6 @@
 import { html, useRef, useState } from "../../vendor/preact.js";
 import { useFollowing } from "./day.js";
 import { WRONG_ANSWERS_MAX, grantAll, readWrongAnswers } from "./grants.js";
-import { LEVEL_EVENT_DAY, LEVEL_GIFTS, useLevel } from "./level.js";
 import { usePager } from "./pager.js";
 import { Badge, Dialog, Trouble as ErrorMessage } from "../parts.js";
 import { Typed } from "./quoted.js";
@@ -20,8 +19,8 @@ const keyOf = (/** @type {Pick<WrongAnswer, "player" | "treasure">} */ one) => `
 
 /** @param {Day} day */
 function useLateAnswers({ hunt, file, board }) {
-  const mayExist = useLevel() >= LEVEL_EVENT_DAY && file.keep_answers && phaseOf(hunt, Date.now()) === "over";
-  // useFollowing() keeps the first `read`, from before the level was known.
+  const mayExist = file.keep_answers && phaseOf(hunt, Date.now()) === "over";
+  // useFollowing() keeps the first `read`, which may be from before the end.
   const wanted = useRef(mayExist);
   wanted.current = mayExist;
   const read = async () => (wanted.current ? readWrongAnswers(hunt.hunt, { late: true }) : undefined);
@@ -61,7 +60,6 @@ function Count({ hunt, file, doer, answers, settle, close }) {
 /** @param {Day & { roster?: import("./roster.js").Roster }} props */
 export function LateAnswers({ roster, ...day }) {
   const { answers, complete, trouble } = useLateAnswers(day);
-  const level = useLevel();
   // The roster follows only with the next leaderboard, and lacks the finds of a large hunt.
   const [settled, setSettled] = useState(/** @type {Set<string>} */ (new Set()));
   const [asked, ask] = useState(/** @type {WrongAnswer[] | undefined} */ (undefined));
@@ -99,7 +97,6 @@ export function LateAnswers({ roster, ...day }) {
   return html`<section class="late-answers" aria-labelledby="late-answers">
     <h3 id="late-answers">${w.arrivedLate(answers.length)}</h3>
     <p>${w.lateHelp}</p>
-    ${day.file.solutions && level < LEVEL_GIFTS && html`<p class="caution">${w.lateAfterRelease}</p>`}
     <${ErrorMessage} trouble=${trouble} />
     ${!complete && html`<p class="advice">${w.firstLateAnswers(WRONG_ANSWERS_MAX)}</p>`}
     ${right.length > 1 && html`<p class="buttons"><button class="main" onClick=${() => ask(right)}>${w.countRight(right.length)}</button></p>`}

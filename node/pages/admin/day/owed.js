@@ -1,6 +1,6 @@
 /** The notice that teams have given an answer that has become right, and have yet to be credited for it. */
 import { html, useState } from "../../vendor/preact.js";
-import { canBackdate, grantAll, readWrongAnswers } from "./grants.js";
+import { grantAll, readWrongAnswers } from "./grants.js";
 import { pagesOf } from "../lists.js";
 import { Dialog, usePolled } from "../parts.js";
 import { useStoredSet } from "./photo-marks.js";
@@ -30,7 +30,7 @@ const NAMES_SHOWN = 12;
 async function readOwed(hunt, file) {
   /** @type {Station[]} */
   const stations = file.treasures.filter((one) => one.answers && canGrant(file, one));
-  const right = stations.length > 0 ? ((await readWrongAnswers(hunt))?.list.filter((one) => one.right) ?? []) : [];
+  const right = stations.length > 0 ? (await readWrongAnswers(hunt)).list.filter((one) => one.right) : [];
   const owed = [];
   for (const station of stations) {
     const givers = earliestOf(right.filter((one) => one.treasure === station.id));
@@ -40,7 +40,7 @@ async function readOwed(hunt, file) {
     const finders = [];
     for await (const page of pagesOf(`/v1/hunts/${hunt}/treasures/${station.id}/finders`))
       finders.push(...page.finders.filter((/** @type {{ player: string }} */ one) => ids.has(one.player)));
-    const settled = creditedAmong(givers, datedFinders(file, station, finders), await canBackdate());
+    const settled = creditedAmong(givers, datedFinders(file, station, finders));
     for (const { player, voided } of finders) if (voided) settled.add(player);
     owed.push({ station, players: givers.filter(({ player }) => !settled.has(player)) });
   }

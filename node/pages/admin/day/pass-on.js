@@ -1,7 +1,6 @@
 /** The dialog that gives a free unit of a prize to a runner-up, or to any other player. */
 import { html, useEffect, useRef, useState } from "../../vendor/preact.js";
 import { send } from "../api.js";
-import { LEVEL_EVENT_DAY, useLevel } from "./level.js";
 import { Dialog, Trouble as ErrorMessage, usePolled } from "../parts.js";
 import { search } from "./roster.js";
 import { give, readPrize } from "./runner-up.js";
@@ -25,16 +24,13 @@ const PRIZE_MS = 2500;
 const RETRY_MS = 1000;
 const PLAYERS_MS = 30_000;
 
-/** Whether the cluster's level allows giving a prize, at least for a lost claim. */
-export const useCanPassOn = () => useLevel() >= LEVEL_EVENT_DAY;
-
 const nameOf = (/** @type {Heir} */ heir) => `\u2068${heir.name || heir.player.slice(0, 8)}\u2069`;
 
 /** @param {{ hunt: string, prize: Prize, heir?: Heir, choose: (heir?: Heir) => void }} props */
-function HeirMenu({ hunt, prize: { forAnyone, runnersUp, holders }, heir, choose }) {
+function HeirMenu({ hunt, prize: { runnersUp, holders }, heir, choose }) {
   const [text, setText] = useState("");
-  const { value: found, trouble } = usePolled(async () => forAnyone && search(hunt, text, ""), PLAYERS_MS, [text]);
-  const { people, cursor } = found || { people: [], cursor: "" };
+  const { value: found, trouble } = usePolled(() => search(hunt, text, ""), PLAYERS_MS, [text]);
+  const { people, cursor } = found ?? { people: [], cursor: "" };
   const taken = new Set([...runnersUp, ...holders, heir?.hlc ? heir : undefined].map((one) => one?.player));
   const { compare } = new Intl.Collator(language, { numeric: true });
   /** @type {Heir[]} */
@@ -72,11 +68,11 @@ function HeirMenu({ hunt, prize: { forAnyone, runnersUp, holders }, heir, choose
  * Why the prize cannot be given at the moment.
  * @param {Prize} prize
  */
-function obstacleTo({ info, free, holders, forAnyone, runnersUp }) {
+function obstacleTo({ info, free, holders }) {
   // A back end numbers its players' actions until the end.
   if (!info.join && (phaseOf(info, Date.now()) !== "over" || isLate(info, Date.now()))) return w.passOnAfterEnd;
   if (free <= 0) return holders.some((one) => one.outcome === "pending") ? w.passOnSteps.wait() : w.gift.noUnit;
-  return forAnyone || runnersUp.length > 0 ? "" : w.passOnSteps.noRunnerUp();
+  return "";
 }
 
 /** @type {(prize: Prize, heir?: Heir) => string} */

@@ -1,6 +1,5 @@
 /** The warning that an action deletes photos. */
 import { html } from "../../vendor/preact.js";
-import { LEVEL_EVENT_DAY, useLevel } from "./level.js";
 import { usePolled } from "../parts.js";
 import { readPhotos } from "./photo-requests.js";
 import { photoWords as w } from "./photo-words.js";
@@ -13,7 +12,7 @@ const EVERY_MS = 600_000;
  */
 export function useHasPhotos(file) {
   const hasStation = file?.treasures.some((one) => one.photo) === true;
-  const id = useLevel() >= LEVEL_EVENT_DAY && !hasStation && file?.join && file.hunt;
+  const id = !hasStation && file?.join && file.hunt;
   const read = async () => id && (await readPhotos(id).catch(() => undefined))?.photos.length;
   return Boolean(usePolled(read, EVERY_MS, [id]).value) || hasStation;
 }

@@ -1,13 +1,12 @@
 /** A player's page: what they have found and are looking for, and the organiser's corrections. */
 import { html, useEffect, useState } from "../../vendor/preact.js";
-import { correct, readLevel, send } from "../api.js";
+import { correct, send } from "../api.js";
 import { Frame } from "./day.js";
 import { DivisionCard, describeDivision } from "./divisions.js";
 import { ShownToTeam, describe } from "./event-text.js";
 import { voidFind } from "./grants.js";
-import { LEVEL_EVENT_DAY } from "./level.js";
 import { Badge, Dialog, Reason, Trouble, usePolled } from "../parts.js";
-import { Give, useCanPassOn } from "./pass-on.js";
+import { Give } from "./pass-on.js";
 import { readPhotos, rejectPhoto } from "./photo-requests.js";
 import { PhotoWarning } from "./photo-warning.js";
 import { photoWords } from "./photo-words.js";
@@ -126,7 +125,7 @@ async function findClaim(hunt, treasure, player) {
         one.player === player && !one.voided && (one.outcome === "found" || one.outcome === "won"),
     );
     if (claim) {
-      const photos = (await readLevel()) >= LEVEL_EVENT_DAY ? (await readPhotos(hunt, { player })).photos : [];
+      const { photos } = await readPhotos(hunt, { player });
       return { ...claim, photo: photos.find((one) => one.seq === claim.seq) };
     }
     cursor = value.next_cursor ?? "";
@@ -139,7 +138,6 @@ async function findClaim(hunt, treasure, player) {
  * @param {Omit<Asked, "player"> & { player: Subject, treasure: string }} props
  */
 export function Void({ hunt, player, treasure, close, again, doer }) {
-  const canGive = useCanPassOn();
   const [isFreed, setFreed] = useState(false);
   const [claim, setClaim] = useState(/** @type {Claim | undefined} */ (undefined));
   const [trouble, setTrouble] = useState(/** @type {Error | undefined} */ (undefined));
@@ -154,7 +152,7 @@ export function Void({ hunt, player, treasure, close, again, doer }) {
     else if (claim) await voidFind(hunt, player.player, claim.seq, reasonIn(fields));
     await again();
     doer.tell(w.isVoided(nameFor(player, treasure), nameOf(player)));
-    const frees = canGive && claim?.outcome === "won";
+    const frees = claim?.outcome === "won";
     setFreed(frees);
     return frees;
   };

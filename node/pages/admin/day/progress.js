@@ -4,7 +4,6 @@ import { Activity, useEvents } from "./activity.js";
 import { isPlayerId } from "../api.js";
 import { ByStation } from "./by-station.js";
 import { describeDivision, useDivisionFilter } from "./divisions.js";
-import { LEVEL_EVENT_DAY, useLevel } from "./level.js";
 import { Misses } from "./misses.js";
 import { usePager } from "./pager.js";
 import { Badge, Trouble as ErrorMessage } from "../parts.js";
@@ -130,7 +129,7 @@ function useSearch(hunt, complete) {
  *   starts at the top.
  */
 function Rows({ hunt, file, board, rows, events, selection, complete }) {
-  const tracked = useLevel() >= LEVEL_EVENT_DAY && complete && file.join !== undefined;
+  const tracked = complete && file.join !== undefined;
   const { first, inView, list, pager } = usePager(rows, selection);
   const playing = phaseOf(hunt, Date.now()) === "open";
   const active = Number(board?.epoch) >= epochBefore(hunt);

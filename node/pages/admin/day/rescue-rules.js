@@ -1,7 +1,7 @@
 /** A station's wrong answers and finds, and what accepting one of those answers changes. No I/O. */
 
 /**
- * @typedef {Api.WrongAnswers["wrong_answers"][0]} WrongAnswer Release 0.4.0 sends neither `form` nor `right`.
+ * @typedef {Api.WrongAnswers["wrong_answers"][0]} WrongAnswer
  * @typedef {import("../api.js").Finder} Finder
  *
  * @typedef {object} Group Those who gave one wrong answer at one station.
@@ -49,7 +49,7 @@ export function groupsOf(station, wrongAnswers) {
     const choice = choiceOf(station, wrong);
     const answer = choice ?? wrong.answer;
     const cut = choice === undefined && wrong.cut === true;
-    const key = `${cut} ${choice ?? wrong.form ?? keyOf(station, answer)}`;
+    const key = `${cut} ${choice ?? wrong.form}`;
     const group = groups.get(key) ?? { key, answer, cut, right: true, players: new Map() };
     group.right &&= wrong.right === true;
     const { player, name, hlc, time_ms } = wrong;
@@ -158,22 +158,18 @@ export function holdersOf(finders) {
   };
 }
 
-/** The page of release 0.4.0 imports this, and voids a find for which it is true. */
-export const isPenalised = () => false;
-
 /**
- * The players for whom accepting their answer would change nothing. A grant that is backdated to the answer can
- * improve on any later find, and any other grant on none.
+ * The players for whom accepting their answer would change nothing. The grant is backdated to the answer, so it can
+ * improve on any later find.
  *
  * @param {Group["players"]} players
  * @param {Finder[]} finders
- * @param {boolean} backdates
  */
-export function creditedAmong(players, finders, backdates) {
+export function creditedAmong(players, finders) {
   const answered = new Map(players.map(({ player, hlc }) => [player, hlc]));
   const isLater = (/** @type {Finder} */ { player, hlc, as_of = hlc }) =>
     BigInt(as_of) > BigInt(answered.get(player) ?? as_of);
-  return holdersOf(finders.filter((one) => answered.has(one.player) && !(backdates && isLater(one)))).found;
+  return holdersOf(finders.filter((one) => answered.has(one.player) && !isLater(one))).found;
 }
 
 /**
@@ -185,10 +181,6 @@ export function creditedAmong(players, finders, backdates) {
  */
 export const datedFinders = (file, station, finders) =>
   finders.map((one) => (one.how === "granted" && station.id === file.timer?.finish ? { ...one, as_of: "0" } : one));
-
-/** The page of release 0.4.0 imports this. */
-export const creditedAt = (/** @type {Station} */ _station, /** @type {Finder[]} */ finders) =>
-  holdersOf(finders).found;
 
 /** A prize goes only to a claim, a back end claims for its own players, and the start needs a time. */
 export const canGrant = (/** @type {Definition} */ file, /** @type {Station} */ station) =>

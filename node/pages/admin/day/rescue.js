@@ -17,7 +17,7 @@ import { stationTitle } from "../../shared/names.js";
  * @property {Day} day
  * @property {import("./player.js").Player} player
  * @property {() => Promise<void>} again Reads the player's page.
- * @property {import("./rescue-rules.js").WrongAnswer[]} [wrongAnswers] Undefined while grants are not possible.
+ * @property {import("./rescue-rules.js").WrongAnswer[]} [wrongAnswers] Undefined until they have been read.
  */
 
 /**

@@ -6,7 +6,6 @@ import { MINUTE_MS, atLatest, endKeys, waitOf } from "./end-rules.js";
 import { amend, readClockAhead } from "./ending.js";
 import { finalityOf } from "./finality.js";
 import { LateAnswersLink } from "./late-answers.js";
-import { LEVEL_EVENT_DAY, LEVEL_LATE_CLAIMS, useLevel } from "./level.js";
 import { Dialog, Trouble as ErrorMessage, usePolled } from "../parts.js";
 import { useMarks } from "./photo-marks.js";
 import { useHasPhotos } from "./photo-warning.js";
@@ -22,7 +21,7 @@ import { wordsOf } from "../../shared/words.js";
 
 /**
  * @typedef {(keysFor: (file: Definition, now: number) => Partial<Definition>) => ReturnType<typeof amend>} AmendNow
- * @typedef {Day & { level: number, close: () => void, amendNow: AmendNow }} Asked
+ * @typedef {Day & { close: () => void, amendNow: AmendNow }} Asked
  */
 
 /** @type {typeof import("./words/finale-en.js").default} */
@@ -71,9 +70,8 @@ function StillRunning(day) {
  * A paused hunt ends only once it is resumed, so this resumes it, and undoing that pauses it again.
  * @param {Asked & { frozen: boolean }} props
  */
-function End({ hunt, board, frozen, level, amendNow, again, close, doer }) {
+function End({ hunt, board, frozen, amendNow, again, close, doer }) {
   const [wait, setWait] = useState(true);
-  const canWait = level === 0 || level >= LEVEL_LATE_CLAIMS;
   const act = async (/** @type {FormData} */ fields) => {
     const pause = hunt.play === "paused" && `/v1/hunts/${hunt.hunt}/pause`;
     const choices = { wait: fields.has("wait"), secret: fields.has("secret") };
@@ -92,14 +90,11 @@ function End({ hunt, board, frozen, level, amendNow, again, close, doer }) {
   return html`<${Dialog} title=${w.endTitle} label=${w.end} danger ...${{ close, act }}>
     <p>${w.endHelp}</p>
     ${hunt.timer && html`<${StillRunning} ...${{ hunt, board }} />`}
-    ${
-      canWait &&
-      html`<label class="tick">
-        <input type="checkbox" name="wait" checked=${wait} onChange=${() => setWait(!wait)} />
-        ${w.endLate(waitOf(hunt) / MINUTE_MS)}
-      </label>`
-    }
-    <p class=${canWait && wait ? "quiet" : "caution"} role="status">${canWait && wait ? w.waitHelp : w.endNoLate}</p>
+    <label class="tick">
+      <input type="checkbox" name="wait" checked=${wait} onChange=${() => setWait(!wait)} />
+      ${w.endLate(waitOf(hunt) / MINUTE_MS)}
+    </label>
+    <p class=${wait ? "quiet" : "caution"} role="status">${wait ? w.waitHelp : w.endNoLate}</p>
     ${
       !frozen &&
       html`<label class="tick"><input type="checkbox" name="secret" defaultChecked /> ${w.keepSecret}</label>
@@ -123,7 +118,7 @@ function NotBack(day) {
 }
 
 /** @param {Asked & { notBack: unknown }} props */
-function StopWaiting({ hunt, file, level, notBack, amendNow, close, doer }) {
+function StopWaiting({ hunt, file, notBack, amendNow, close, doer }) {
   const act = async () => {
     const response = await amendNow(({ closes_at, late_ms }, now) => {
       const waited = now - Date.parse(closes_at ?? "");
@@ -135,7 +130,7 @@ function StopWaiting({ hunt, file, level, notBack, amendNow, close, doer }) {
   };
   return html`<${Dialog} title=${w.stopWaitingTitle} label=${w.stopWaiting} danger ...${{ close, act }}>
     ${notBack}
-    <p>${w.stopWaitingHelp} ${level >= LEVEL_EVENT_DAY && file.keep_answers && w.lateAnswersKept}</p>
+    <p>${w.stopWaitingHelp} ${file.keep_answers && w.lateAnswersKept}</p>
   <//>`;
 }
 
@@ -194,7 +189,6 @@ function JudgePhotos({ hunt }) {
 /** @param {Day} props */
 export function Reveal(props) {
   const { hunt, file, again, doer } = props;
-  const level = useLevel();
   const hasPhotos = useHasPhotos(file);
   const id = hunt.hunt;
   const card = useRef(/** @type {HTMLElement | null} */ (null));
@@ -233,8 +227,8 @@ export function Reveal(props) {
     await doer.run(() => amendNow(() => ({ solutions: undefined })), w.isWithdrawn);
     focus("solutions");
   };
-  const all = { ...props, level, amendNow, close };
-  const hasPhones = level >= LEVEL_EVENT_DAY && file.join !== undefined;
+  const all = { ...props, amendNow, close };
+  const hasPhones = file.join !== undefined;
   const notBack = late && hasPhones && html`<${NotBack} ...${props} />`;
   const released = file.solutions !== undefined && file.solutions === hunt.instance;
   const mayRelease = shown && !why && hunt.instance !== undefined;

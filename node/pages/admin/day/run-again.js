@@ -1,9 +1,8 @@
 /** The Run again card, which follows the export: it replaces the hunt by a run without players or scores. */
 import { html, useState } from "../../vendor/preact.js";
-import { changeHunt, readInfo, readLevel } from "../api.js";
+import { changeHunt, readInfo } from "../api.js";
 import { hadLobby, hasPendingTeams, restoreTeams, saveForNextRun } from "./kept-teams.js";
-import { LEVEL_EVENT_DAY } from "./level.js";
-import { Dialog, Trouble as ErrorMessage, usePolled } from "../parts.js";
+import { Dialog, usePolled } from "../parts.js";
 import { PhotoWarning } from "./photo-warning.js";
 import { read } from "../publish.js";
 import { rescueWords } from "./rescue-words.js";
@@ -13,8 +12,7 @@ import { dropWork, runWork } from "../unfinished.js";
 import { moment, w as admin } from "../words.js";
 import { isFrozen, isLate, phaseOf } from "../../shared/hunt-model.js";
 
-const LEVEL_LOBBY = 12;
-const OFFER_MS = 60_000;
+const LOBBY_MS = 60_000;
 
 /**
  * Ends the run that the organiser has seen, and never a later one. After a lost response, the hunt shows the outcome.
@@ -32,17 +30,6 @@ async function runAgain({ hunt: id, first_epoch }) {
     const { status, code } = /** @type {Refusal} */ (error);
     throw status === 409 || status === 412 ? new Error(code === "full" ? w.full : w.busy) : error;
   }
-}
-
-/**
- * What the new run can have, and whether this run had a lobby.
- *
- * @param {Api.HuntInfo} hunt
- */
-async function readOffer({ hunt: id, join }) {
-  const level = join ? await readLevel() : 0;
-  const lobby = level >= LEVEL_LOBBY;
-  return { lobby, teams: level >= LEVEL_EVENT_DAY, hadLobby: lobby && (await hadLobby(id)) };
 }
 
 /** A new run keeps the stations' windows, so last year's calendar would be open, or closed, all at once. */
@@ -69,9 +56,13 @@ const TeamsChoice = () =>
 function Confirm({ hunt, file, board, again, doer, close }) {
   const now = Date.now();
   const over = phaseOf(hunt, now) === "over";
-  const { value: offer, trouble } = usePolled(() => readOffer(hunt), OFFER_MS, []);
+  const { value: waited, trouble } = usePolled(
+    async () => Boolean(hunt.join && (await hadLobby(hunt.hunt))),
+    LOBBY_MS,
+    [],
+  );
   const [saving, setSaving] = useState(false);
-  const asksTeams = offer?.teams && file.look?.teams && (board?.players ?? 0) <= TEAMS_MAX;
+  const asksTeams = hunt.join && file.look?.teams && (board?.players ?? 0) <= TEAMS_MAX;
   const act = async (/** @type {FormData} */ fields) => {
     const lobby = fields.has("lobby") || hunt.lobby === true;
     const keep = fields.get("teams") === "keep";
@@ -97,8 +88,7 @@ function Confirm({ hunt, file, board, again, doer, close }) {
       doer.fail(new Error(`${rescueWords.noLobby} (${/** @type {Error} */ (error).message})`));
     }
   };
-  // Deleting the teams must not become the only choice because a request failed.
-  const ready = offer !== undefined || (trouble !== undefined && !file.look?.teams);
+  const ready = waited !== undefined || trouble !== undefined;
   return html`<${Dialog}
     title=${w.confirmTitle}
     label=${saving ? w.savingTeams : w.runAgain}
@@ -112,13 +102,13 @@ function Confirm({ hunt, file, board, again, doer, close }) {
     ${asksTeams && html`<${TeamsChoice} />`}
     <label class="tick"><input type="checkbox" required /> ${w.exported}</label>
     ${
-      offer?.lobby &&
+      hunt.join &&
+      ready &&
       !hunt.lobby &&
       html`<label class="tick">
-        <input type="checkbox" name="lobby" defaultChecked=${offer.hadLobby} /> ${rescueWords.waitAgain}
+        <input type="checkbox" name="lobby" defaultChecked=${waited} /> ${rescueWords.waitAgain}
       </label>`
     }
-    ${!ready && html`<${ErrorMessage} trouble=${trouble} />`}
   <//>`;
 }
 

@@ -1,6 +1,5 @@
 /** A prize's free units and runners-up, and the request that gives a unit. `cairnctl pass-on` has the same rule. */
-import { correct, readInfo, readLevel } from "../api.js";
-import { LEVEL_GIFTS } from "./level.js";
+import { correct, readInfo } from "../api.js";
 import { getWithRetries, pagesOf, withRetries } from "../lists.js";
 
 /**
@@ -11,7 +10,6 @@ import { getWithRetries, pagesOf, withRetries } from "../lists.js";
  * @typedef {object} Prize
  * @property {Day["hunt"]} info
  * @property {Definition} file
- * @property {boolean} forAnyone Otherwise only a lost claim can get it.
  * @property {number} free The units that nobody has won or is about to win. A void counts before it is settled.
  * @property {Finder[]} holders The awards and the pending claims.
  * @property {Heir[]} runnersUp The earliest first.
@@ -30,12 +28,11 @@ const isVisit = (/** @type {Finder} */ one) => !one.banned && !one.erased && one
  * @returns {Promise<Prize>}
  */
 export async function readPrize(hunt, treasure) {
-  const [info, file, level] = await Promise.all([readInfo(hunt), getWithRetries(`/v1/hunts/${hunt}`), readLevel()]);
+  const [info, file] = await Promise.all([readInfo(hunt), getWithRetries(`/v1/hunts/${hunt}`)]);
   const path = /** @type {const} */ (`/v1/hunts/${hunt}/treasures/${treasure}/finders`);
-  const forAnyone = level >= LEVEL_GIFTS;
   /** @type {{ claims: Finder[], visits: Finder[] }} */
   const { claims, visits } = { claims: [], visits: [] };
-  for (const list of forAnyone ? [path, `${path}?sold_out=true`] : [path]) {
+  for (const list of [path, `${path}?sold_out=true`]) {
     for await (const page of pagesOf(/** @type {typeof path} */ (list))) {
       for (const one of page.finders) {
         if (one.outcome === "won" || one.outcome === "pending") claims.push(one);
@@ -50,7 +47,6 @@ export async function readPrize(hunt, treasure) {
   return {
     info,
     file,
-    forAnyone,
     free: supply - holders.length,
     holders,
     runnersUp: runnersUp.slice(0, RUNNERS_UP_MAX),

@@ -3,7 +3,7 @@ import { html, useEffect, useLayoutEffect, useRef, useState } from "../../vendor
 import { send } from "../api.js";
 import { useDivisionFilter } from "./divisions.js";
 import { Joining } from "./joining.js";
-import { OnlyThisMachine, cardLink, joinLink, playLink, typedAddress, useEntersByCode } from "../links.js";
+import { OnlyThisMachine, cardLink, entersByCode, joinLink, playLink, typedAddress } from "../links.js";
 import { Trouble as ErrorMessage } from "../parts.js";
 import { rescueWords } from "./rescue-words.js";
 import { TeamStatus, firstTitleOf, useTeams } from "./team-list.js";
@@ -98,7 +98,7 @@ const addressOf = (/** @type {string} */ hunt) => typedAddress(playLink(hunt));
 /** @param {Day} day */
 export function Poster(day) {
   const { hunt, file } = day;
-  const entersByCode = useEntersByCode(file);
+  const byCode = entersByCode(file);
   const { join } = file;
   if (!join || join.closed) return html`<${Joining} ...${day} />`;
   /** @type {Pages} */
@@ -109,16 +109,11 @@ export function Poster(day) {
         <p class="welcome" dir="auto">${file.look?.welcome}</p>
         <h3>${file.look?.teams ? words.joinAsTeam : words.join}</h3>
         <${QrCode} text=${joinLink(file)} label=${words.qrCode} />
-        <p>${words.orOpen} <b>${entersByCode ? typedAddress() : addressOf(hunt.hunt)}</b></p>
-        ${(entersByCode || !join.open) && html`<p>${words.andEnter} <code>${readableCode(join.code)}</code></p>`}
+        <p>${words.orOpen} <b>${byCode ? typedAddress() : addressOf(hunt.hunt)}</b></p>
+        ${(byCode || !join.open) && html`<p>${words.andEnter} <code>${readableCode(join.code)}</code></p>`}
       </article>
     </div>`;
-  return html`<${Sheet}
-    ...${day}
-    title=${t.poster}
-    help=${t.posterHelp}
-    pages=${entersByCode === undefined ? undefined : pages}
-  />`;
+  return html`<${Sheet} ...${day} title=${t.poster} help=${t.posterHelp} pages=${pages} />`;
 }
 
 /**

@@ -37,15 +37,6 @@ const SHOWN = 12;
 const TOKEN_MS = 30_000;
 
 /**
- * The sheets of release 0.4.0 import it.
- *
- * @param {string} hunt
- * @param {string} player
- * @returns {Promise<string>}
- */
-export const readToken = async (hunt, player) => (await readCard(hunt, player)).token;
-
-/**
  * The teams by name, and whether their cards may be handed out: once the hunt is open, a team that scans its card before
  * its start is active is sent to another station.
  *

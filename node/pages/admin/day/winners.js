@@ -3,10 +3,9 @@ import { html, useEffect, useMemo, useState } from "../../vendor/preact.js";
 import { DeskLink } from "./desk-link.js";
 import { HandOverButton, useHanding, whenAndWho } from "./handing.js";
 import { Handovers } from "./handovers.js";
-import { LEVEL_GIFTS, useLevel } from "./level.js";
 import { pagesOf } from "../lists.js";
 import { Badge, Trouble as ErrorMessage } from "../parts.js";
-import { Give, useCanPassOn } from "./pass-on.js";
+import { Give } from "./pass-on.js";
 import { Void } from "./player.js";
 import { hasPrizes } from "./progress-rules.js";
 import { titlesOf } from "../publish.js";
@@ -122,7 +121,6 @@ function Row({ id, win, handing: { handovers, isBusy, press }, askToVoid }) {
  * @param {{ file: Definition, wins: Win[], askToGive: (treasure: string) => void }} props
  */
 function FreeUnits({ file, wins, askToGive }) {
-  const [canPassOn, level] = [useCanPassOn(), useLevel()];
   const returned = new Set(wins.filter((one) => one.voided).map((one) => one.treasure));
   /** @type {Map<string, number>} */
   const free = new Map(file.treasures.map((one) => [one.id, one.supply ?? 0]));
@@ -141,14 +139,12 @@ function FreeUnits({ file, wins, askToGive }) {
     [...free].filter(([id, units]) => units > 0 && returned.has(id) === wanted).map(row),
   );
   return html`${
-    canPassOn &&
     voided.length > 0 &&
     html`<ul class="free-units" role="list">
       ${voided}
     </ul>`
   }
   ${
-    level >= LEVEL_GIFTS &&
     unclaimed.length > 0 &&
     html`<details class="free-units">
       <summary>${w.gift.unclaimed(unclaimed.length)}</summary>

@@ -25,7 +25,7 @@ import { wordsOf } from "../../shared/words.js";
  * @property {import("./adjustments.js").Adjusted[]} adjustments The points that count, for each player and key.
  * @property {(win: Win) => import("./handovers.js").Handover | undefined} handoverOf
  * @property {Set<string>} [listed] If present, only these players have a rank.
- * @property {{ list: import("./rescue-rules.js").WrongAnswer[], complete: boolean }} [wrong]
+ * @property {{ list: import("./rescue-rules.js").WrongAnswer[], complete: boolean }} wrong
  *
  * @typedef {{ who: string, player: (id: string) => string, station: (id: string) => string }} Labels
  */
@@ -168,7 +168,7 @@ function winnersSheet({ wins }, { who, player, station }, handoverOf) {
   };
 }
 
-/** @type {(wrong: NonNullable<Extras["wrong"]>, labels: Labels) => Sheet} */
+/** @type {(wrong: Extras["wrong"], labels: Labels) => Sheet} */
 function wrongAnswersSheet({ list, complete }, { who, player, station }) {
   const rows = [...list]
     .sort((a, b) => a.time_ms - b.time_ms)
@@ -203,7 +203,7 @@ export function sheetsOf(all, { file, adjustments, handoverOf, wrong, listed }) 
     .sort((a, b) => Number(a.rank === 0) - Number(b.rank === 0));
   const ranked = new Set(players.map((one) => one.player));
   const lists = { ...all, players, finds: all.finds.filter((one) => ranked.has(one.player)) };
-  const people = [...players, ...[...all.wins, ...(wrong?.list ?? [])].filter((one) => !ranked.has(one.player))];
+  const people = [...players, ...[...all.wins, ...wrong.list].filter((one) => !ranked.has(one.player))];
   const names = new Map(namesOf(people.map(withName)).map((name, at) => [people[at].player, name]));
   const titled = [...file.treasures, ...(file.retired ?? []), ...all.treasures].reverse().filter((one) => one.title);
   const titles = new Map(titled.map(({ id, title }) => [id, title]));
@@ -219,6 +219,6 @@ export function sheetsOf(all, { file, adjustments, handoverOf, wrong, listed }) 
     stationsSheet(lists, labels, { file, adjustments }),
     findsSheet(lists, labels),
     ...(hasPrizes(file) || all.wins.length > 0 ? [winnersSheet(lists, labels, handoverOf)] : []),
-    ...(wrong && (wrong.list.length > 0 || keepsAnswers) ? [wrongAnswersSheet(wrong, labels)] : []),
+    ...(wrong.list.length > 0 || keepsAnswers ? [wrongAnswersSheet(wrong, labels)] : []),
   ];
 }

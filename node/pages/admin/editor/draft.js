@@ -49,7 +49,7 @@ export function discardAllDrafts() {
   for (const storage of [localStorage, sessionStorage]) keysIn(storage).forEach((key) => storage.removeItem(key));
 }
 
-/** Release 0.5.0 kept an administrator's drafts in the tab. One whose place is taken waits there for a later reload. */
+/** Moves drafts from the tab's storage, where 0.5.0 wrote them. One whose place is taken waits for a later reload. */
 export function adoptTabDrafts() {
   for (const key of keysIn(sessionStorage)) {
     const isStored = !(key in localStorage) && saveDraft(key.slice(PREFIX.length), JSON.parse(sessionStorage[key]));

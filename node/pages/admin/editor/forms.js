@@ -21,7 +21,6 @@ import { PictureField } from "./picture-field.js";
 import { merged, stationsOf } from "./stations/edits.js";
 import { needsPlace } from "./stations/places.js";
 import { DailyForm } from "./stations/schedule-form.js";
-import { supports } from "./support.js";
 import { OFFLINE_FINDS } from "./timer-edits.js";
 import { TimerForm } from "./timer-settings.js";
 import { setAt } from "../tree.js";
@@ -71,9 +70,8 @@ function StartFields({ form }) {
       merged(tree, { lobby: next === "lobby" || undefined, opens_at: next === "timed" ? chosen.time : undefined }),
     );
   };
-  const options = merged(e.starts, supports.openJoin || lobby ? {} : { lobby: undefined });
   return html`<div class="field" data-field="lobby">
-      <${Choice} legend=${e.start} value=${start} options=${options} choose=${choose} />
+      <${Choice} legend=${e.start} value=${start} options=${e.starts} choose=${choose} />
       <${Messages} faults=${form.faults} path=${["lobby"]} />
       <p class="help">${lobby && e.help.lobby}</p>
     </div>
@@ -137,11 +135,11 @@ export function TimesForm({ form }) {
           label=${e.labels.ties}
           options=${Object.entries({ ...e.ties, ...(timer && tw.ties) })}
         />
-        ${supports.questions && html`<${CheckField} ...${form} path=${["keep_answers"]} label=${e.labels.keepAnswers} help=${e.help.keepAnswers} />`}
+        <${CheckField} ...${form} path=${["keep_answers"]} label=${e.labels.keepAnswers} help=${e.help.keepAnswers} />
         ${hasPhotos && html`<${NumberField} ...${form} path=${["photo_days"]} label=${e.labels.photoDays} help=${e.help.photoDays} placeholder="30" />`}
       <//>
     </div>
-    ${supports.timed && html`<${MoreRules} form=${form} />`}`;
+    <${MoreRules} form=${form} />`;
 }
 
 /** @param {{ form: Form }} props */
@@ -180,13 +178,19 @@ export const LookForm = ({ id, form }) =>
         label=${e.labels.farewell}
         help=${e.help.farewell}
       />
-      ${supports.photos && html`<${LinkField} ...${form} path=${["look", "privacy"]} label=${e.labels.privacy} help=${e.help.privacy} />`}
+      <${LinkField} ...${form} path=${["look", "privacy"]} label=${e.labels.privacy} help=${e.help.privacy} />
     <//>
     <${Group} title=${e.colourAndLogo}>
       <${HuntCover} hunt=${String(form.hunt.hunt)} colour=${form.hunt.look?.colour} />
       <${Colour} form=${form} />
       <${PictureField} ...${form} id=${id} path=${["look", "logo"]} label=${e.labels.logo} kind="logo" />
-      ${supports.emblems && html`<${SelectField} ...${form} path=${["look", "emblems"]} fallback="animals" label=${e.labels.emblems} options=${Object.entries(e.emblems)} />`}
+      <${SelectField}
+        ...${form}
+        path=${["look", "emblems"]}
+        fallback="animals"
+        label=${e.labels.emblems}
+        options=${Object.entries(e.emblems)}
+      />
     <//>
   </div>`;
 

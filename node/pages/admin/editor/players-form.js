@@ -4,7 +4,6 @@ import { organiserOf, readQuota } from "../api.js";
 import { e } from "./words.js";
 import { Toggle } from "./choice.js";
 import { CheckField, Field, faultsAt, Group, Messages, NumberField, TextField } from "./fields.js";
-import { supports } from "./support.js";
 import { TeamColumn } from "../team-column.js";
 import { checkTeamNames, readTeamNames, splitTeamNames, t, TEAMS_MAX } from "../team-rules.js";
 import { randomCode, setAt } from "../tree.js";
@@ -64,7 +63,7 @@ function Teams({ form, teams, setTeams, published }) {
       form.change((tree) => setAt(writeTeams(tree, true), ["join", "rename"], false));
     // Prepared teams have cards. A phone that has lost its card must not become one more team.
     const hasTeams = text.trim() !== "";
-    if (supports.openJoin && !published && form.hunt.join && !form.hunt.join.open && hasTeams !== names.length > 0)
+    if (!published && form.hunt.join && !form.hunt.join.open && hasTeams !== names.length > 0)
       form.change((tree) => setAt(tree, ["join", "closed"], hasTeams || undefined));
     setTeams(text);
   };
@@ -158,7 +157,13 @@ function Joining({ form, teams, published, quota }) {
     <p>
       <button type="button" onClick=${() => form.change((tree) => writeCode(tree, randomCode()))}>${e.newCode}</button>
     </p>`;
-  return html`${supports.openJoin && html`<${CheckField} ...${form} path=${["join", "open"]} label=${e.labels.open} help=${e.help.open} write=${writeOpen} />`}
+  return html`<${CheckField}
+      ...${form}
+      path=${["join", "open"]}
+      label=${e.labels.open}
+      help=${e.help.open}
+      write=${writeOpen}
+    />
     ${(!open || faultsAt(form.faults, ["join", "code"]).length > 0) && code}
     <${NumberField}
       ...${form}
@@ -167,7 +172,7 @@ function Joining({ form, teams, published, quota }) {
       help=${quota ? e.quota(quota) : e.help.max}
     />
     ${
-      (wasClosed || closed || (supports.openJoin && hasTeams)) &&
+      (wasClosed || closed || hasTeams) &&
       html`<${CheckField} ...${form} path=${["join", "closed"]} label=${e.labels.closed} help=${e.help.closed} />`
     }`;
 }

@@ -1,6 +1,6 @@
 /** Publishing a draft: the hunt, then its pictures, then its teams. Each step is idempotent, so a retry repeats all. */
 import { useState } from "../../vendor/preact.js";
-import { canAllowMissing, isPlaceholder, readLevel } from "../api.js";
+import { isPlaceholder } from "../api.js";
 import { confirmEnd } from "../day/closing.js";
 import { draftFile, saveDraft } from "./draft.js";
 import { mergeHunts } from "./merge.js";
@@ -23,9 +23,6 @@ import { isPartial } from "../../shared/hunt-model.js";
  * @typedef {import("./draft.js").Unfinished} Unfinished
  * @typedef {"" | "hunt" | NonNullable<Unfinished["failed"]>} Step
  */
-
-/** From this level on, a new end applies as soon as it is confirmed. */
-const LEVEL_PROMPT_CLOSING = 13;
 
 const endOf = (/** @type {Definition} */ { closes_at = "", late_ms }) => `${Date.parse(closes_at)} ${late_ms ?? 0}`;
 const withoutEnd = (/** @type {Definition} */ hunt) => toYaml({ ...hunt, closes_at: "", late_ms: 0 });
@@ -154,7 +151,7 @@ export function usePublishing(huntFile, doer) {
     const movesEnd = tree.hunt === id && stored.hunt !== undefined && endOf(stored.hunt) !== endOf(tree);
     const done = await putHunt(tree, draft.base, huntFile, allowMissing).catch(async (/** @type {Refusal} */ error) => {
       setStep("");
-      if (allowMissing || !isPartial(error.told) || !(await canAllowMissing())) throw error;
+      if (allowMissing || !isPartial(error.told)) throw error;
       if (movesEnd && error.status === 504) void confirmEnd(id, error.told ?? {}, doer);
       hold({ tree, published: error.status === 504 });
     });
@@ -179,7 +176,6 @@ export function usePublishing(huntFile, doer) {
       const left = await finish(done.merged, unfinished, draft.teams ?? "", setStep);
       const found = await read(done.hunt).then(newest, () => published);
       if (done.hunt === id) store(found);
-      const isPrompt = movesEnd && (await readLevel().catch(() => 0)) >= LEVEL_PROMPT_CLOSING;
       update((now) => {
         const teams = left || now.teams !== draft.teams ? now.teams : undefined;
         const next = { ...(done.hunt === id ? now : advance(now)), teams, unfinished: left };
@@ -189,7 +185,7 @@ export function usePublishing(huntFile, doer) {
       setStep("");
       const seconds = draft.teams ? 0 : done.active_in_s;
       if (!left)
-        doer.tell(outcomeOf(done, unfinished.first, seconds, isPrompt ? before : undefined), undefined, {
+        doer.tell(outcomeOf(done, unfinished.first, seconds, movesEnd ? before : undefined), undefined, {
           value: done,
         });
       else if (!isOpen()) doer.fail(new Error(`${e.failed[left.failed ?? "teams"]} ${left.reason}`));

@@ -5,8 +5,8 @@ import { ChooseFile, ImportDialog } from "./import/import.js";
 import { addStations } from "./stations/edits.js";
 import { useTileSource } from "./stations/map.js";
 import { withStreets } from "./stations/places.js";
-import { supports } from "./support.js";
-import { fromTemplate, newHunt, OFFLINE_FINDS, TEMPLATES, templateWords } from "./templates.js";
+import { fromTemplate, newHunt, TEMPLATES, templateWords } from "./templates.js";
+import { OFFLINE_FINDS } from "./timer-edits.js";
 import { HuntCover } from "./hunt-cover.js";
 import { savedWords } from "./words.js";
 import { wordsOf } from "../../shared/words.js";
@@ -94,7 +94,6 @@ export function Start({ id, base, done, children }) {
   ) => done(source.tiles ? withStreets(/** @type {Definition} */ ({}), tree) : tree, kind, examples);
   const noteOn = (/** @type {{ kind: string }} */ { kind }) =>
     kind === "place" && !source.tiles ? `${templateWords.noStreetMap} ${savedWords.beginHere}` : undefined;
-  const offered = TEMPLATES.filter(({ needs }) => !needs || supports[needs]);
   const importable = base?.plane !== "flat";
 
   const fromFile = (/** @type {Station[]} */ stations) => {
@@ -111,12 +110,10 @@ export function Start({ id, base, done, children }) {
   };
 
   const cards = (/** @type {boolean} */ timed) =>
-    offered
-      .filter(({ needs }) => (needs === "timed") === timed)
-      .map(
-        (one) =>
-          html`<${TemplateCard} key=${one.name} template=${one} note=${noteOn(one)} choose=${() => choose(one)} />`,
-      );
+    TEMPLATES.filter((one) => Boolean(one.timed) === timed).map(
+      (one) =>
+        html`<${TemplateCard} key=${one.name} template=${one} note=${noteOn(one)} choose=${() => choose(one)} />`,
+    );
 
   return html`<div class="start">
     <div class="start-saved">${children}</div>
@@ -133,13 +130,10 @@ export function Start({ id, base, done, children }) {
     <ul class="start-templates">
       ${cards(false)}
     </ul>
-    ${
-      supports.timed &&
-      html`<h2>${templateWords.timed}</h2>
-        <ul class="start-templates is-small">
-          ${cards(true)}
-        </ul>`
-    }
+    <h2>${templateWords.timed}</h2>
+    <ul class="start-templates is-small">
+      ${cards(true)}
+    </ul>
     ${
       importable &&
       html`<h2>${w.orFile}</h2>

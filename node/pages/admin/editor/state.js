@@ -7,7 +7,6 @@ import { mergeHunts } from "./merge.js";
 import { check, fileOf, huntOf, read, UNPUBLISHED } from "../publish.js";
 import { sameButForStarts, withNewStarts } from "./starts.js";
 import { sw } from "./stations/words.js";
-import { readSupport, supports } from "./support.js";
 import { withRetired, withTitles } from "./titles.js";
 import { getAt, pathOf } from "../tree.js";
 import { withoutState } from "../yaml.js";
@@ -52,7 +51,7 @@ export function rebase(draft, stored) {
  */
 export function formsFile(tree, { hunt: published }) {
   const titled = withTitles(tree, sw.untitled);
-  const retires = supports.questions && published && published.hunt === tree.hunt && !isPlaceholder(published);
+  const retires = published && published.hunt === tree.hunt && !isPlaceholder(published);
   return fileOf({ hunt: retires ? withRetired(titled, withTitles(published, sw.untitled)) : titled });
 }
 
@@ -61,7 +60,7 @@ export function useHuntFile(id) {
   const [stored, store] = useState(UNPUBLISHED);
   const [trouble, setTrouble] = useState(/** @type {Error | undefined} */ (undefined));
   const open = async (/** @type {boolean} */ keepDraft) => {
-    const [found] = await Promise.all([id ? read(id) : UNPUBLISHED, readSupport()]);
+    const found = await (id ? read(id) : UNPUBLISHED);
     const kept = keepDraft ? readDraft(id) : undefined;
     store(found);
     if (keepDraft) show(rebase(kept, found));

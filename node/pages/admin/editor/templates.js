@@ -3,7 +3,6 @@ import { randomCode, randomId } from "./fields.js";
 import { addStations, merged, setLoadsAll, setOrder } from "./stations/edits.js";
 import { RADIUS } from "./stations/places.js";
 import { setDaily } from "./stations/schedule.js";
-import { supports } from "./support.js";
 import { OFFLINE_FINDS, setRole } from "./timer-edits.js";
 import { timerCard } from "./timer-settings.js";
 import { toLocal } from "./typed.js";
@@ -26,14 +25,10 @@ const PRIZES = [
   { supply: 20, points: 10 },
 ];
 
-export { OFFLINE_FINDS };
-
 /** @type {() => Settings} The big screen shows finds only if they are public. */
 const forTeams = () => ({ look: { teams: true }, public: ["finds"] });
 
 /**
- * Without support for choices, their question takes a typed answer.
- *
  * @param {Texts} texts `answers` is one text, since languages differ in their number.
  * @param {{ tipCost?: number, skip?: boolean }} options
  * @returns {Partial<Station>}
@@ -41,7 +36,6 @@ const forTeams = () => ({ look: { teams: true }, public: ["finds"] });
 function question({ choices, tip, after, ...texts }, { tipCost, skip }) {
   /** @type {Partial<Station>} */
   const typed = { ...texts, answers: texts.answers?.split("; ") };
-  if (!supports.questions) return typed;
   const tips = tip ? [merged(/** @type {Api.TreasureTip} */ ({ text: tip }), { cost: tipCost })] : undefined;
   return merged(typed, { match: choices ? undefined : "auto", choices, tips, skip, after });
 }
@@ -51,10 +45,10 @@ const withCard = (hunt, role, points = 0) => setRole(hunt, role, { ...timerCard(
 
 /**
  * `kind` is the kind of station that the editor adds to an empty list. `station` completes the texts of an example.
- * Without support for `needs`, the template is not offered. `complete` edits the hunt once it has its examples.
+ * `timed` templates are offered separately. `complete` edits the hunt once it has its examples.
  *
  * @type {{ name: keyof typeof templateWords.templates, colour: string, kind: string,
- *          order?: import("./stations/edits.js").Order, needs?: keyof typeof supports,
+ *          order?: import("./stations/edits.js").Order, timed?: true,
  *          settings: () => Settings, station: (texts: Texts & { answers?: never }, index: number) => Partial<Station>,
  *          complete?: (hunt: Definition) => Definition }[]}
  */
@@ -71,7 +65,7 @@ export const TEMPLATES = [
     colour: "#14663a",
     kind: "question",
     order: "rotate",
-    settings: () => ({ ...forTeams(), join: { rename: false }, ...(supports.openJoin && { lobby: true }) }),
+    settings: () => ({ ...forTeams(), join: { rename: false }, lobby: true }),
     station: (texts) => question(texts, { tipCost: 3, skip: true }),
   },
   {
@@ -93,7 +87,6 @@ export const TEMPLATES = [
     name: "safari",
     colour: "#a23b16",
     kind: "photo",
-    needs: "photos",
     settings: () => ({ ...OFFLINE_FINDS, ...forTeams() }),
     station: (texts) => ({ ...texts, photo: true }),
   },
@@ -101,19 +94,20 @@ export const TEMPLATES = [
     name: "prizes",
     colour: "#23409a",
     kind: "prize",
-    settings: () => ({ ...OFFLINE_FINDS, public: ["finds"], ...(supports.openJoin && { join: { open: true } }) }),
+    settings: () => ({ ...OFFLINE_FINDS, public: ["finds"], join: { open: true } }),
     station: (texts, index) => ({
       ...texts,
       code: randomCode(),
       ...PRIZES[index],
-      ...(supports.openJoin && { voucher: true, after: templateWords.collect }),
+      voucher: true,
+      after: templateWords.collect,
     }),
   },
   {
     name: "race",
     colour: "#a3202c",
     kind: "question",
-    needs: "timed",
+    timed: true,
     settings: () => ({ ...OFFLINE_FINDS, ...forTeams() }),
     // With the phone's clock, only `tries` limits a burst of guesses.
     station: (texts) => merged(question(texts, { tipCost: 3, skip: true }), { tries: texts.choices ? undefined : 3 }),
@@ -123,7 +117,7 @@ export const TEMPLATES = [
     name: "trail",
     colour: "#6b4a1f",
     kind: "code",
-    needs: "timed",
+    timed: true,
     settings: () => ({ ...OFFLINE_FINDS, join: { open: true } }),
     station: (texts) => ({ ...texts, code: randomCode() }),
     complete: (hunt) => withCard(hunt, "finish"),
@@ -132,7 +126,7 @@ export const TEMPLATES = [
     name: "score",
     colour: "#4d6410",
     kind: "code",
-    needs: "timed",
+    timed: true,
     settings: () => ({ ...OFFLINE_FINDS }),
     station: (texts, index) => ({ ...texts, code: randomCode(), points: POINTS * (index + 1) }),
     complete(hunt) {
@@ -144,7 +138,7 @@ export const TEMPLATES = [
     name: "advent",
     colour: "#1c3557",
     kind: "question",
-    needs: "timed",
+    timed: true,
     settings: () => ({}),
     station: (texts) => question(texts, {}),
     complete: (hunt) => setDaily(hunt, `${toLocal(new Date().toISOString()).slice(0, 10)}T00:00`),
@@ -179,7 +173,7 @@ export function newHunt(title, { join, ...settings }, base) {
     ...((!base || base.listed === false) && { listed: false }),
     join: { code: randomCode(), max: base?.join?.max || PLAYERS_MAX, ...join },
     rate: { claims: 10, per_ms: 60_000 },
-    ...(supports.questions && { keep_answers: true }),
+    keep_answers: true,
     ...settings,
     treasures: [],
   };
@@ -202,5 +196,5 @@ export function fromTemplate(template, title, base) {
   }));
   const stocked = addStations(newHunt(title || name, { ...settings, look }, base), examples);
   const hunt = setOrder(template.complete?.(stocked) ?? stocked, template.order ?? "any");
-  return hunt.route && supports.scan ? setLoadsAll(hunt, true) : hunt;
+  return hunt.route ? setLoadsAll(hunt, true) : hunt;
 }

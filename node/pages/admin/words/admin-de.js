@@ -35,8 +35,6 @@ export default {
   linkInvalid: "Dieser Link funktioniert nicht",
   linkInvalidHelp:
     "Er ist unvollständig, oder er wurde ersetzt oder widerrufen. Bitte um einen neuen Link. Dein Entwurf bleibt in diesem Browser.",
-  noConnection: "Keine Verbindung",
-  noConnectionHelp: "Der Server antwortet nicht. Prüfe deine Verbindung. Dein Entwurf bleibt in diesem Browser.",
   loading: "Wird geladen …",
   outage: {
     server: "Der Server hat ein Problem.",
@@ -258,5 +256,4 @@ export default {
   backupOf: (time) => `Die letzte Sicherung enthält alles bis ${time}.`,
   noBackup: "Keine Sicherung verzeichnet.",
   certificate: (time) => `Das Zertifikat gilt bis ${time}.`,
-  asToldBy: (node) => `Gemeldet von ${node}.`,
 };

@@ -35,9 +35,6 @@ export default {
   linkInvalid: "This link does not work",
   linkInvalidHelp:
     "It is incomplete, or it has been replaced or revoked. Ask the person who sent it for a new link. Your draft stays in this browser.",
-  // Release 0.4.0 uses these two, and may load these texts during an upgrade.
-  noConnection: "No connection",
-  noConnectionHelp: "The server did not respond. Check your connection. Your draft stays in this browser.",
   loading: "Loading…",
   outage: {
     server: "The server has a problem.",
@@ -260,6 +257,4 @@ export default {
   backupOf: (/** @type {string} */ time) => `The last backup covers everything up to ${time}.`,
   noBackup: "No backup recorded.",
   certificate: (/** @type {string} */ time) => `The certificate expires ${time}.`,
-  // Release 0.3.0's Cluster page calls this, and may load these texts during an upgrade.
-  asToldBy: (/** @type {string} */ node) => `Reported by ${node}.`,
 };

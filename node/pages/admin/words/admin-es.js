@@ -35,8 +35,6 @@ export default {
   linkInvalid: "Este enlace no funciona",
   linkInvalidHelp:
     "Está incompleto, o se ha sustituido o revocado. Pide un enlace nuevo a quien te lo envió. Tu borrador sigue en este navegador.",
-  noConnection: "Sin conexión",
-  noConnectionHelp: "El servidor no responde. Comprueba tu conexión. Tu borrador sigue en este navegador.",
   loading: "Cargando…",
   outage: {
     server: "El servidor tiene un problema.",
@@ -257,5 +255,4 @@ export default {
   backupOf: (time) => `La última copia de seguridad lo incluye todo hasta este momento: ${time}.`,
   noBackup: "No consta ninguna copia de seguridad.",
   certificate: (time) => `Caducidad del certificado: ${time}.`,
-  asToldBy: (node) => `Según ${node}.`,
 };

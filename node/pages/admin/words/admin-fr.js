@@ -35,8 +35,6 @@ export default {
   linkInvalid: "Ce lien ne fonctionne pas",
   linkInvalidHelp:
     "Il est incomplet, ou il a été remplacé ou révoqué. Demandez un nouveau lien à la personne qui vous l’a envoyé. Votre brouillon reste dans ce navigateur.",
-  noConnection: "Pas de connexion",
-  noConnectionHelp: "Le serveur ne répond pas. Vérifiez votre connexion. Votre brouillon reste dans ce navigateur.",
   loading: "Chargement…",
   outage: {
     server: "Le serveur a un problème.",
@@ -258,5 +256,4 @@ export default {
   backupOf: (time) => `La dernière sauvegarde contient tout jusqu’à cet instant\u00a0: ${time}.`,
   noBackup: "Aucune sauvegarde enregistrée.",
   certificate: (time) => `Expiration du certificat\u00a0: ${time}.`,
-  asToldBy: (node) => `Selon ${node}.`,
 };

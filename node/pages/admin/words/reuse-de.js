@@ -34,9 +34,7 @@ export default {
   proceed: "Fortfahren",
   continuing: "Der unterbrochene Vorgang wird abgeschlossen…",
   workDiscarded: "Unterbrochener Vorgang verworfen.",
-  restoreTeams: "Teams wiederherstellen",
   discardTeams: "Verwerfen",
-  teamsDiscarded: "Gesicherte Teams verworfen.",
   restoreFirst: "Stelle zuerst die Teams des letzten Durchgangs wieder her oder verwirf sie.",
   notStored:
     "Der Speicher dieses Browsers ist voll, daher wurde nichts geändert. Veröffentliche oder verwirf einen Entwurf und versuche es noch einmal.",

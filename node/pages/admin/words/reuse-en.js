@@ -33,9 +33,6 @@ export default {
   continuing: "Finishing the interrupted work…",
   workDiscarded: "Unfinished work discarded.",
   discardTeams: "Discard",
-  // Release 0.5.0 uses these two, and may load these texts during an upgrade.
-  restoreTeams: "Restore the teams",
-  teamsDiscarded: "Saved teams discarded.",
   restoreFirst: "First restore or discard the teams of the last run.",
   notStored: "This browser's storage is full, so nothing was changed. Publish or discard a draft, then try again.",
   notOver: "The hunt has not ended. Players may still be out looking.",

@@ -35,9 +35,7 @@ export default {
   proceed: "Continuar",
   continuing: "Terminando la tarea interrumpida…",
   workDiscarded: "Tarea sin terminar descartada.",
-  restoreTeams: "Restaurar los equipos",
   discardTeams: "Descartar",
-  teamsDiscarded: "Equipos guardados descartados.",
   restoreFirst: "Primero restaura o descarta los equipos de la última partida.",
   notStored:
     "El almacenamiento de este navegador está lleno, así que no se ha cambiado nada. Publica o descarta un borrador e inténtalo de nuevo.",

@@ -36,9 +36,7 @@ export default {
   proceed: "Continuer",
   continuing: "Reprise de l’opération interrompue…",
   workDiscarded: "Opération inachevée abandonnée.",
-  restoreTeams: "Rétablir les équipes",
   discardTeams: "Abandonner",
-  teamsDiscarded: "Équipes sauvegardées abandonnées.",
   restoreFirst: "Rétablissez ou abandonnez d’abord les équipes de la dernière partie.",
   notStored:
     "Le stockage de ce navigateur est plein\u00a0: rien n’a été modifié. Publiez ou abandonnez un brouillon, puis réessayez.",

@@ -5,7 +5,6 @@ import { counted } from "../../shared/words.js";
 export default {
   tagline: "Mach jeden Ort zur Schatzsuche.",
   what: "Rätsel, Karten und eine Live-Rangliste auf jedem Telefon. Ohne App, ohne Konto.",
-  none: "Hier ist keine Suche aufgeführt. Eine private Suche öffnest du mit ihrem Code.",
   silent: "Der Server ist nicht erreichbar. Versuch es gleich noch einmal.",
   play: "Mitspielen",
   resume: "Weiterspielen",
@@ -13,7 +12,6 @@ export default {
   results: "Ergebnis",
   screen: "Leinwand",
   admin: "Für Veranstalter",
-  api: "API",
   lobby: "Beginnt bald",
   phases: { early: "Noch nicht offen", open: "Offen", paused: "Pause", over: "Vorbei" },
   opens: (time) => `Beginnt ${time}`,

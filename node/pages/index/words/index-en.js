@@ -4,8 +4,6 @@ import { counted } from "../../shared/words.js";
 export default {
   tagline: "Turn any place into a treasure hunt.",
   what: "Riddles, maps and a live leaderboard on every phone. No app, no account.",
-  // Release 0.5.0 uses `none` and `api`, and may load these texts during an upgrade.
-  none: "No hunt is listed here. A private hunt opens with its code.",
   silent: "Cannot reach the server. Try again in a moment.",
   play: "Play",
   resume: "Continue",
@@ -13,7 +11,6 @@ export default {
   results: "Results",
   screen: "Big screen",
   admin: "For organisers",
-  api: "API",
   lobby: "Starts soon",
   phases: { early: "Not open yet", open: "Open", paused: "Paused", over: "Ended" },
   opens: (/** @type {string} */ time) => `Opens ${time}`,

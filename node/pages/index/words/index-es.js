@@ -5,7 +5,6 @@ import { counted } from "../../shared/words.js";
 export default {
   tagline: "Convierte cualquier lugar en una búsqueda del tesoro.",
   what: "Acertijos, mapas y una clasificación en directo en cada teléfono. Sin aplicación y sin cuenta.",
-  none: "Aquí no aparece ninguna búsqueda. Una privada se abre con su código.",
   silent: "No se puede conectar con el servidor. Vuelve a intentarlo en un momento.",
   play: "Jugar",
   resume: "Continuar",
@@ -13,7 +12,6 @@ export default {
   results: "Resultados",
   screen: "Pantalla grande",
   admin: "Para la organización",
-  api: "API",
   lobby: "Empieza pronto",
   phases: { early: "Aún no ha empezado", open: "Abierta", paused: "En pausa", over: "Terminada" },
   opens: (time) => `Empieza el ${time}`,

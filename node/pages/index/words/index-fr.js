@@ -5,7 +5,6 @@ import { counted } from "../../shared/words.js";
 export default {
   tagline: "Faites de n’importe quel lieu une chasse au trésor.",
   what: "Des énigmes, des cartes et un classement en direct sur chaque téléphone. Sans application ni compte.",
-  none: "Aucune chasse n’est listée ici. Une chasse privée s’ouvre avec son code.",
   silent: "Le serveur est injoignable. Réessayez dans un instant.",
   play: "Jouer",
   resume: "Continuer",
@@ -13,7 +12,6 @@ export default {
   results: "Résultats",
   screen: "Grand écran",
   admin: "Espace organisateurs",
-  api: "API",
   lobby: "Commence bientôt",
   phases: { early: "Pas encore ouverte", open: "Ouverte", paused: "En pause", over: "Terminée" },
   opens: (time) => `Ouvre le ${time}`,

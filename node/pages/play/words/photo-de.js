@@ -1,5 +1,4 @@
 /** The texts of photo stations in German. */
-import { counted } from "../../shared/words.js";
 
 /** @type {typeof import("./photo-en.js").default} */
 export default {
@@ -57,8 +56,4 @@ export default {
   takeAgain: "Neues Foto",
   goesHere: "Hier kommt dein Foto hin",
   doesNotCount: "Zählt nicht",
-
-  // Only for the cached pages of earlier releases, which may load this table.
-  seenBy: (days) =>
-    `Die Spielleitung sieht dein Foto und kann es zeigen oder herunterladen. Der Server löscht es nach ${counted(days, "Tag", "Tagen")}.`,
 };

@@ -1,5 +1,4 @@
 /** The texts of photo stations in English. */
-import { counted } from "../../shared/words.js";
 
 export default {
   take: "Take a photo",
@@ -56,8 +55,4 @@ export default {
   takeAgain: "Take a new photo",
   goesHere: "Your photo goes here",
   doesNotCount: "Does not count",
-
-  // Only for the cached pages of earlier releases, which may load this table.
-  seenBy: (/** @type {number} */ days) =>
-    `The organiser sees your photo, and may show or download it. The server deletes it after ${counted(days, "day", "days")}.`,
 };

@@ -1,5 +1,4 @@
 /** The texts of photo stations in Spanish. */
-import { counted } from "../../shared/words.js";
 
 /** @type {typeof import("./photo-en.js").default} */
 export default {
@@ -56,8 +55,4 @@ export default {
   takeAgain: "Otra foto",
   goesHere: "Tu foto aparecerá aquí",
   doesNotCount: "No cuenta",
-
-  // Only for the cached pages of earlier releases, which may load this table.
-  seenBy: (days) =>
-    `La organización ve tu foto y puede mostrarla o descargarla. El servidor la borra al cabo de ${counted(days, "día", "días")}.`,
 };

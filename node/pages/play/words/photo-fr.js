@@ -1,5 +1,4 @@
 /** The texts of photo stations in French. */
-import { counted } from "../../shared/words.js";
 
 /** @type {typeof import("./photo-en.js").default} */
 export default {
@@ -57,8 +56,4 @@ export default {
   takeAgain: "Nouvelle photo",
   goesHere: "Votre photo s’affichera ici",
   doesNotCount: "Ne compte pas",
-
-  // Only for the cached pages of earlier releases, which may load this table.
-  seenBy: (days) =>
-    `Les organisateurs voient votre photo, et peuvent la montrer ou la télécharger. Le serveur la supprime après ${counted(days, "jour", "jours")}.`,
 };

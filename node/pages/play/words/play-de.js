@@ -377,23 +377,4 @@ export default {
     finds: "Eure Funde",
     you: "ihr",
   },
-
-  // Only for the cached pages of earlier releases, which may load this table.
-  counting: (rank) => `${rank}. Der Endstand wird noch ausgezählt …`,
-  offline: "Offline",
-  accurateTo: (metres) => `Dein Standort ist auf ${metres} m genau.`,
-  open: "Zu finden",
-  notYetOpen: "Die Stationen erscheinen, sobald es losgeht.",
-  listIsOld: "Diese Liste und neue Hinweise werden aktualisiert, sobald du wieder online bist.",
-  soldOut: (count) => `${counted(count, "Preis ist", "Preise sind")} schon vergeben.`,
-  away: (metres) => `${metres} m entfernt`,
-  emojiMissing: (count) => `öffnet sich mit ${counted(count, "weiteren Reaktion", "weiteren Reaktionen")} von anderen`,
-  claim: "Ich bin dort",
-  noFinds: "Noch keine.",
-  found: "gefunden",
-  toClues: (count) => `${counted(count, "Hinweis", "Hinweise")} ansehen ↓`,
-  complete: "Ziel erreicht!",
-  spareButtons: "Für Stationen, die dieses Telefon offline nicht laden kann",
-  more: "Mehr",
-  scanCode: "Oder gib ihren Code ein",
 };

@@ -375,24 +375,4 @@ export default {
     finds: "Your team's finds",
     you: "your team",
   },
-
-  // Only for the cached pages of earlier releases, which may load this table.
-  counting: (/** @type {string} */ rank) => `${rank}. Counting the final scores…`,
-  offline: "Offline",
-  accurateTo: (/** @type {string} */ metres) => `Your position is accurate to ${metres} m.`,
-  open: "Stations to find",
-  notYetOpen: "The stations appear when the hunt starts.",
-  listIsOld: "This list and any new hints are updated when you are back online.",
-  soldOut: (/** @type {number} */ count) => `${counted(count, "prize has", "prizes have")} run out.`,
-  away: (/** @type {string} */ metres) => `${metres} m away`,
-  emojiMissing: (/** @type {number} */ count) =>
-    `unlocks after ${counted(count, "more reaction", "more reactions")} from other players`,
-  claim: "Claim",
-  noFinds: "None yet.",
-  found: "found",
-  toClues: (/** @type {number} */ count) => `See ${counted(count, "clue", "clues")} ↓`,
-  complete: "You have reached the finish!",
-  spareButtons: "For stations that this phone cannot load while it is offline",
-  more: "More",
-  scanCode: "Or type its code",
 };

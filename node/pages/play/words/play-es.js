@@ -374,23 +374,4 @@ export default {
     finds: "Hallazgos del equipo",
     you: "tu equipo",
   },
-
-  // Only for the cached pages of earlier releases, which may load this table.
-  counting: (rank) => `${rank}. Calculando la puntuación final…`,
-  offline: "Sin conexión",
-  accurateTo: (metres) => `Tu ubicación tiene una precisión de ${metres}\u00a0m.`,
-  open: "Estaciones por encontrar",
-  notYetOpen: "Las estaciones aparecerán cuando empiece la búsqueda.",
-  listIsOld: "Esta lista y las pistas nuevas se actualizarán cuando vuelvas a tener conexión.",
-  soldOut: (count) => `${counted(count, "premio se ha", "premios se han")} agotado.`,
-  away: (metres) => `a ${metres}\u00a0m`,
-  emojiMissing: (count) => `se desbloquea al recibir ${counted(count, "reacción", "reacciones")} más`,
-  claim: "Recoger",
-  noFinds: "Todavía ninguno.",
-  found: "encontrado",
-  toClues: (count) => `Ver ${counted(count, "pista", "pistas")} ↓`,
-  complete: "¡Has llegado a la meta!",
-  spareButtons: "Para las estaciones que este teléfono no puede cargar sin conexión",
-  more: "Más",
-  scanCode: "O escribe su código",
 };

@@ -383,23 +383,4 @@ export default {
     finds: "Trouvailles de l’équipe",
     you: "votre équipe",
   },
-
-  // Only for the cached pages of earlier releases, which may load this table.
-  counting: (rank) => `${rank}. Calcul des scores définitifs…`,
-  offline: "Hors ligne",
-  accurateTo: (metres) => `Votre position est connue à ${metres}\u00a0m près.`,
-  open: "Étapes à trouver",
-  notYetOpen: "Les étapes apparaîtront au début de la chasse.",
-  listIsOld: "Cette liste et les nouveaux indices seront mis à jour au retour de la connexion.",
-  soldOut: (count) => `${counted(count, "lot est épuisé", "lots sont épuisés")}.`,
-  away: (metres) => `à ${metres}\u00a0m`,
-  emojiMissing: (count) => `encore ${counted(count, "réaction", "réactions")} à recevoir pour la débloquer`,
-  claim: "Ramasser",
-  noFinds: "Aucune pour l’instant.",
-  found: "trouvé",
-  toClues: (count) => `Voir ${counted(count, "indice", "indices")} ↓`,
-  complete: "Vous voilà à l’arrivée\u202f!",
-  spareButtons: "Pour les étapes que ce téléphone ne peut pas charger hors ligne",
-  more: "Suite",
-  scanCode: "Ou saisissez son code",
 };

@@ -6,7 +6,6 @@ export default {
   board: "Rangliste",
   finds: "Neue Funde",
   treasures: "Preise",
-  hasFound: (title) => `fand ${title}`,
   hasWon: (title) => `★ gewann ${title}`,
   somebody: "Jemand",
   players: (players) => counted(players, "spielt mit", "spielen mit"),

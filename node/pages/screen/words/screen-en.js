@@ -9,8 +9,6 @@ export default {
   board: "Leaderboard",
   finds: "Latest finds",
   treasures: "Prizes",
-  /** For open tabs of release 0.5.0. */
-  hasFound: (/** @type {string} */ title) => `found ${title}`,
   hasWon: (/** @type {string} */ title) => `★ won ${title}`,
   somebody: "Someone",
   players: (/** @type {number} */ players) => counted(players, "player", "players"),

@@ -6,7 +6,6 @@ export default {
   board: "Clasificación",
   finds: "Últimos hallazgos",
   treasures: "Premios",
-  hasFound: (title) => `encontró ${title}`,
   hasWon: (title) => `★ ganó ${title}`,
   somebody: "Alguien",
   players: (players) => counted(players, "participante", "participantes"),

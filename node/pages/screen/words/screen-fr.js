@@ -6,7 +6,6 @@ export default {
   board: "Classement",
   finds: "Dernières trouvailles",
   treasures: "Lots",
-  hasFound: (title) => `a trouvé ${title}`,
   hasWon: (title) => `★ a gagné ${title}`,
   somebody: "Quelqu’un",
   players: (players) => counted(players, "joueur", "joueurs"),

@@ -27,14 +27,7 @@ export default {
     "nach Nordwesten",
   ],
   turns: ["geradeaus", "rechts von dir", "hinter dir", "links von dir"],
-  tapForCode: "Tippe jetzt auf der Karte auf den Ort dieser Station.",
 
   north: "N",
   report: "Fehler melden",
-
-  // Only for the cached pages of earlier releases, which may load this table.
-  target: "Ziel",
-  tap: "Tippe auf die Karte, wo du eine Station vermutest.",
-  withoutPlace: "Ohne Ort senden",
-  needsAnswer: "Beantworte die Frage zu dieser Station in der Liste.",
 };

@@ -17,14 +17,7 @@ export default {
   atPlace: "You have arrived.",
   bearings: ["north", "north-east", "east", "south-east", "south", "south-west", "west", "north-west"],
   turns: ["straight ahead", "to your right", "behind you", "to your left"],
-  tapForCode: "Now tap the map where this station is.",
 
   north: "N",
   report: "Report an error",
-
-  // Only for the cached pages of earlier releases, which may load this table.
-  target: "Destination",
-  tap: "Tap where you think a station is.",
-  withoutPlace: "Send without a location",
-  needsAnswer: "Answer this station's question in the list.",
 };

@@ -18,14 +18,7 @@ export default {
   atPlace: "Has llegado.",
   bearings: ["al norte", "al noreste", "al este", "al sureste", "al sur", "al suroeste", "al oeste", "al noroeste"],
   turns: ["todo recto", "a tu derecha", "detrás de ti", "a tu izquierda"],
-  tapForCode: "Ahora toca el mapa donde está esta estación.",
 
   north: "N",
   report: "Informar de un error",
-
-  // Only for the cached pages of earlier releases, which may load this table.
-  target: "Destino",
-  tap: "Toca el mapa donde creas que hay una estación.",
-  withoutPlace: "Enviar sin ubicación",
-  needsAnswer: "Responde a la pregunta de esta estación en la lista.",
 };

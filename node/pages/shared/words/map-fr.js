@@ -18,14 +18,7 @@ export default {
   atPlace: "Vous y êtes.",
   bearings: ["au nord", "au nord-est", "à l’est", "au sud-est", "au sud", "au sud-ouest", "à l’ouest", "au nord-ouest"],
   turns: ["droit devant", "à votre droite", "derrière vous", "à votre gauche"],
-  tapForCode: "Touchez maintenant la carte à l’endroit de cette étape.",
 
   north: "N",
   report: "Signaler une erreur",
-
-  // Only for the cached pages of earlier releases, which may load this table.
-  target: "Destination",
-  tap: "Touchez la carte là où vous pensez trouver une étape.",
-  withoutPlace: "Envoyer sans lieu",
-  needsAnswer: "Répondez à la question de cette étape dans la liste.",
 };

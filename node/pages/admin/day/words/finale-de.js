@@ -5,7 +5,6 @@ import { count, counted } from "../../../shared/words.js";
 export default {
   reveal: "Siegerehrung",
   steps: {
-    freeze: "Ergebnis geheim halten",
     end: "Suche beenden",
     final: "Auf das Endergebnis warten",
     reveal: "Ergebnis zeigen",
@@ -99,7 +98,6 @@ export default {
     linkHelp:
       "Mit diesem Link können Helfende Gutscheine prüfen und Preise übergeben. Sonst können sie nichts sehen oder ändern.",
     validFor: "Gültigkeit",
-    revokeHelp: "Früher endet er nur, wenn du die Suche neu startest oder einen neuen Organisationslink bekommst.",
     endAll: "Alle Ausgabe-Links beenden",
     endHelp:
       "Jeder Ausgabe-Link dieser Suche wird endgültig ungültig. Die Übergaben bleiben gespeichert, und du kannst einen neuen Link erstellen.",
@@ -152,19 +150,9 @@ export default {
     noUnit: "Von diesem Preis ist keiner frei.",
   },
 
-  passOn: "Weitergeben",
-  voidAndPassOn: "Annullieren und weitergeben",
-  voidAndPassOnPrize: (prize) => `Annullieren und weitergeben: ${prize}`,
   passOnSteps: {
     wait: () => "Über einen Anspruch auf diesen Preis wird noch entschieden…",
     pass: (name) => `Als Nächstes ist ${name} an der Reihe.`,
-    void: (name) => `${name} hat den Preis schon. Der erste Gewinn muss nur noch annulliert werden.`,
-    passed: (name) => `Dieser Preis wurde an ${name} weitergegeben.`,
-    taken: (name) => `Der Gewinn ist annulliert, aber ${name} hat den Preis mit einem neuen Fund gewonnen.`,
-    noAward: () => "Diese Person hat diesen Preis nicht gewonnen.",
-    noUnit: () => "Dieser Preis lässt sich nicht weitergeben, weil er entfernt oder seine Anzahl verringert wurde.",
-    noRunnerUp: () =>
-      "Niemand rückt nach: Keine andere berechtigte Person hat diesen Preis beansprucht, bevor er vergeben war.",
   },
   passOnHelp: (time) =>
     `Der Preis zählt mit den Punkten und, bei Gleichstand, mit der Zeit des damaligen Funds (${time}).`,
@@ -172,19 +160,13 @@ export default {
   pauseFirst: "Suche pausieren",
   passOnPaused: "Die Suche pausiert, also kann kein neuer Fund zuerst gewinnen.",
   passOnAfterEnd: "In dieser Suche lässt sich ein Preis erst nach dem Ende weitergeben.",
-  isPassing: (prize, name) =>
-    `${prize} wird an ${name} weitergegeben. Das dauert meist unter einer Minute; lass diese Seite offen.`,
-  isPassed: (prize, name) => `${prize} an ${name} weitergegeben.`,
   stillPaused: "Die Suche pausiert noch.",
-  passOnInterrupted: "Drücke zum Abschließen „Weitergeben“ unter „Gewinner“.",
   banKeepsPrizes: "Wer gesperrt ist, behält seine Preise, wenn du sie nicht annullierst.",
   banPending:
     "Über einen Anspruch auf einen Preis wird noch entschieden, und er kann trotz der Sperre gewinnen. Sieh in einer Minute unter „Gewinner“ nach.",
 
   export: "Export",
   exportHelp: "Lade die Ergebnisse als Arbeitsmappe herunter, für Excel, Numbers, LibreOffice oder Google Tabellen.",
-  prepare: "Dateien erstellen",
-  prepareAgain: "Dateien aktualisieren",
   preparing: "Die Ergebnisse werden gelesen …",
   filesFinal: (time) => `Die Dateien enthalten das Endergebnis, Stand ${time}.`,
   filesNotFinal: (time) =>

@@ -4,7 +4,6 @@ import { count, counted } from "../../../shared/words.js";
 export default {
   reveal: "Reveal",
   steps: {
-    freeze: "Keep the result secret",
     end: "End the hunt",
     final: "Wait for the final results",
     reveal: "Show the winners",
@@ -95,7 +94,6 @@ export default {
     linkHelp:
       "With this link, your helpers can check vouchers and hand over prizes. They cannot see or change anything else.",
     validFor: "Valid for",
-    revokeHelp: "It stops working earlier only if you run the hunt again, or get a new organiser link.",
     endAll: "End all desk links",
     endHelp:
       "Every desk link of this hunt stops working for good. Handovers stay recorded, and you can create a new link.",
@@ -148,19 +146,9 @@ export default {
     noUnit: "None of this prize is free.",
   },
 
-  // Release 0.5.0 uses all texts about passing on, and may load them during an upgrade.
-  passOn: "Pass on",
-  voidAndPassOn: "Void and pass on",
-  voidAndPassOnPrize: (/** @type {string} */ prize) => `Void and pass on: ${prize}`,
   passOnSteps: {
     wait: () => "A claim on this prize is still being decided…",
     pass: (/** @type {string} */ name) => `The runner-up is ${name}.`,
-    void: (/** @type {string} */ name) => `${name} has the prize already. The first win only needs to be voided.`,
-    passed: (/** @type {string} */ name) => `This prize has been passed on to ${name}.`,
-    taken: (/** @type {string} */ name) => `The win is voided, but ${name} has won the prize with a new claim.`,
-    noAward: () => "This player has not won this prize.",
-    noUnit: () => "This prize cannot be passed on, because it has been removed or its number lowered.",
-    noRunnerUp: () => "There is no runner-up: no other eligible player claimed this prize before it was gone.",
   },
   passOnHelp: (/** @type {string} */ time) =>
     `They get the prize, with the points and the tie-break of their claim (${time}).`,
@@ -168,19 +156,12 @@ export default {
   pauseFirst: "Pause the hunt",
   passOnPaused: "The hunt is paused, so no new claim can win first.",
   passOnAfterEnd: "In this hunt, a prize can be passed on only after the end.",
-  isPassing: (/** @type {string} */ prize, /** @type {string} */ name) =>
-    `Passing ${prize} on to ${name}. This usually takes under a minute; keep this page open.`,
-  isPassed: (/** @type {string} */ prize, /** @type {string} */ name) => `${prize} passed on to ${name}.`,
   stillPaused: "The hunt is still paused.",
-  passOnInterrupted: "To finish, press “Pass on” under “Winners”.",
   banKeepsPrizes: "A banned player keeps their prizes unless you void them.",
   banPending: "A claim on a prize is still being decided, and can win despite the ban. Check “Winners” in a minute.",
 
   export: "Export",
   exportHelp: "Download the results as a workbook, which opens in Excel, Numbers, LibreOffice or Google Sheets.",
-  // Release 0.5.0 uses these two and `steps.freeze`, and may load these texts during an upgrade.
-  prepare: "Prepare files",
-  prepareAgain: "Update files",
   preparing: "Reading the results…",
   filesFinal: (/** @type {string} */ time) => `The files have the final results, as of ${time}.`,
   filesNotFinal: (/** @type {string} */ time) =>

@@ -5,7 +5,6 @@ import { count, counted } from "../../../shared/words.js";
 export default {
   reveal: "Anuncio de resultados",
   steps: {
-    freeze: "Mantener el resultado en secreto",
     end: "Terminar la búsqueda",
     final: "Esperar los resultados definitivos",
     reveal: "Mostrar a los ganadores",
@@ -99,7 +98,6 @@ export default {
     linkHelp:
       "Con este enlace, tus ayudantes pueden comprobar vales y entregar premios. No pueden ver ni cambiar nada más.",
     validFor: "Validez",
-    revokeHelp: "Solo deja de funcionar antes si repites la búsqueda o recibes un enlace de organización nuevo.",
     endAll: "Desactivar todos los enlaces del puesto",
     endHelp:
       "Todos los enlaces del puesto de esta búsqueda dejan de funcionar para siempre. Las entregas siguen registradas, y puedes crear un enlace nuevo.",
@@ -153,19 +151,9 @@ export default {
     noUnit: "No queda ninguna unidad disponible de este premio.",
   },
 
-  passOn: "Reasignar",
-  voidAndPassOn: "Anular y reasignar",
-  voidAndPassOnPrize: (prize) => `Anular y reasignar: ${prize}`,
   passOnSteps: {
     wait: () => "Aún se está decidiendo una solicitud de este premio…",
     pass: (name) => `La siguiente persona es ${name}.`,
-    void: (name) => `${name} ya tiene el premio. Solo falta anular el primero.`,
-    passed: (name) => `Este premio se ha reasignado a ${name}.`,
-    taken: (name) => `El premio se ha anulado, pero ${name} lo ha ganado con un nuevo hallazgo.`,
-    noAward: () => "Esta persona no ha ganado este premio.",
-    noUnit: () => "Este premio no se puede reasignar, porque se ha eliminado o se ha reducido su cantidad.",
-    noRunnerUp: () =>
-      "No hay nadie a continuación: ninguna otra persona apta reclamó este premio antes de que se agotara.",
   },
   passOnHelp: (time) => `Recibe el premio con los puntos de su hallazgo, cuya hora (${time}) decide los empates.`,
   passOnDuringPlay:
@@ -173,19 +161,13 @@ export default {
   pauseFirst: "Pausar la búsqueda",
   passOnPaused: "La búsqueda está en pausa, así que ningún hallazgo nuevo puede ganar antes.",
   passOnAfterEnd: "En esta búsqueda, un premio solo se puede reasignar tras el final.",
-  isPassing: (prize, name) =>
-    `Reasignando «${prize}» a ${name}. Suele tardar menos de un minuto; deja esta página abierta.`,
-  isPassed: (prize, name) => `Premio «${prize}» reasignado a ${name}.`,
   stillPaused: "La búsqueda sigue en pausa.",
-  passOnInterrupted: "Para terminar, pulsa «Reasignar» en «Ganadores».",
   banKeepsPrizes: "Una persona expulsada conserva sus premios, salvo que los anules.",
   banPending:
     "Aún se está decidiendo una solicitud de premio, y puede ganar pese a la expulsión. Revisa «Ganadores» en un minuto.",
 
   export: "Exportar",
   exportHelp: "Descarga los resultados como un libro, que se abre en Excel, Numbers, LibreOffice o Google Sheets.",
-  prepare: "Preparar archivos",
-  prepareAgain: "Actualizar archivos",
   preparing: "Leyendo los resultados…",
   filesFinal: (time) => `Los archivos contienen los resultados definitivos (${time}).`,
   filesNotFinal: (time) =>

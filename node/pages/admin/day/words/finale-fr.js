@@ -5,7 +5,6 @@ import { count, counted } from "../../../shared/words.js";
 export default {
   reveal: "Annonce des résultats",
   steps: {
-    freeze: "Garder le résultat secret",
     end: "Terminer la chasse",
     final: "Attendre les résultats définitifs",
     reveal: "Montrer les gagnants",
@@ -105,7 +104,6 @@ export default {
     linkHelp:
       "Avec ce lien, vos bénévoles peuvent vérifier les bons et remettre les lots. Ils ne peuvent rien voir ni modifier d’autre.",
     validFor: "Durée de validité",
-    revokeHelp: "Il n’expire plus tôt que si vous relancez la chasse ou recevez un nouveau lien d’organisation.",
     endAll: "Désactiver tous les liens du stand",
     endHelp:
       "Tous les liens du stand de cette chasse cessent définitivement de fonctionner. Les remises restent enregistrées, et vous pouvez créer un nouveau lien.",
@@ -159,19 +157,9 @@ export default {
     noUnit: "Aucun exemplaire de ce lot n’est disponible.",
   },
 
-  passOn: "Réattribuer",
-  voidAndPassOn: "Invalider et réattribuer",
-  voidAndPassOnPrize: (prize) => `Invalider et réattribuer\u00a0: ${prize}`,
   passOnSteps: {
     wait: () => "Une demande pour ce lot est encore en attente…",
     pass: (name) => `La personne suivante est ${name}.`,
-    void: (name) => `${name} a déjà le lot. Il ne reste qu’à invalider le premier gain.`,
-    passed: (name) => `Ce lot a été réattribué à ${name}.`,
-    taken: (name) => `Le gain est invalidé, mais ${name} a remporté le lot avec une nouvelle trouvaille.`,
-    noAward: () => "Cette personne n’a pas gagné ce lot.",
-    noUnit: () => "Ce lot ne peut pas être réattribué, car il a été supprimé ou sa quantité réduite.",
-    noRunnerUp: () =>
-      "Il n’y a pas de suivant\u00a0: aucune autre personne admissible n’a réclamé ce lot avant qu’il soit épuisé.",
   },
   passOnHelp: (time) =>
     `Elle reçoit le lot, avec les points de sa trouvaille, dont l’heure (${time}) départage les ex æquo.`,
@@ -180,11 +168,7 @@ export default {
   pauseFirst: "Mettre en pause",
   passOnPaused: "La chasse est en pause\u00a0: aucune nouvelle trouvaille ne peut passer avant.",
   passOnAfterEnd: "Dans cette chasse, un lot ne peut être réattribué qu’après la fin.",
-  isPassing: (prize, name) =>
-    `Réattribution de «\u00a0${prize}\u00a0» à ${name}. Cela prend en général moins d’une minute\u00a0; gardez cette page ouverte.`,
-  isPassed: (prize, name) => `Lot «\u00a0${prize}\u00a0» réattribué à ${name}.`,
   stillPaused: "La chasse est toujours en pause.",
-  passOnInterrupted: "Pour terminer, appuyez sur «\u00a0Réattribuer\u00a0» dans «\u00a0Gagnants\u00a0».",
   banKeepsPrizes: "Une personne exclue garde ses lots, sauf si vous les invalidez.",
   banPending:
     "Une demande pour un lot est encore en attente, et peut gagner malgré l’exclusion. Vérifiez «\u00a0Gagnants\u00a0» dans une minute.",
@@ -192,8 +176,6 @@ export default {
   export: "Export",
   exportHelp:
     "Téléchargez les résultats dans un classeur, qui s’ouvre dans Excel, Numbers, LibreOffice ou Google Sheets.",
-  prepare: "Préparer les fichiers",
-  prepareAgain: "Actualiser les fichiers",
   preparing: "Lecture des résultats…",
   filesFinal: (time) => `Les fichiers contiennent les résultats définitifs, relevés à ${time}.`,
   filesNotFinal: (time) =>

@@ -45,22 +45,15 @@ export default {
 
   pick: "Pick",
   picked: "picked",
-  // Release 0.5.0 uses `pickHelp` and `slideshowOf`, and may load these texts during an upgrade.
-  pickHelp: "For a slideshow, open your favourites and press Pick.",
   slideshow: "Slideshow",
   playAll: "Play all",
   playPicks: (/** @type {number} */ photos) => `Play picks (${count(photos)})`,
   playUnviewed: "Everyone at the screen will see whatever they show.",
-  slideshowOf: (/** @type {number} */ photos) => `Slideshow (${count(photos)})`,
   pause: "Pause",
   play: "Play",
 
   download: "Download",
   downloadHelp: "All photos, with a folder for each station, in ZIP files of up to 200\u00a0MB.",
-  // Release 0.5.0 uses these three, and may load these texts during an upgrade.
-  prepare: "Prepare ZIP file",
-  prepareAgain: "Prepare again",
-  preparePart: (/** @type {number} */ at, /** @type {number} */ all) => `Prepare part ${at} of ${all}`,
   preparing: "Fetching the photos. Keep this page open.",
   prepared: (/** @type {number} */ photos) => `The file is ready, with ${counted(photos, "photo", "photos")}.`,
   save: "Download ZIP file",

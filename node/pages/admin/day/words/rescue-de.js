@@ -74,7 +74,6 @@ export default {
   lateHelp:
     "Sie zählen nur, wenn du sie wertest. Laut den Telefonen wurden sie vor dem Ende gegeben, doch ein Telefon kann eine falsche Zeit melden.",
   arrivedAt: (time) => `angekommen: ${time}`,
-  lateAfterRelease: "Die Lösungen sind freigegeben. Eine Antwort, die danach ankam, kann also abgeschrieben sein.",
   firstLateAnswers: (max) => `Nur die ersten ${count(max)} verspäteten Antworten werden aufgeführt.`,
   right: "richtig",
   wrong: "falsch",
@@ -90,8 +89,6 @@ export default {
   ready: "Bereit:",
   notReady: "Nicht bereit:",
   showLobby: "Lobby zeigen",
-  scanYourCard: "Scannt eure Teamkarte und seid dabei.",
-  allReady: "Alle sind da!",
 
   tried: "Falsche Antworten:",
   count: "Als gefunden werten",

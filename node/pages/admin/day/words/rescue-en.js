@@ -73,7 +73,6 @@ export default {
   lateHelp:
     "They count only if you say so. The phones report that they were given before the end, but a phone can misreport the time.",
   arrivedAt: (/** @type {string} */ time) => `arrived ${time}`,
-  lateAfterRelease: "The solutions are released, so an answer that arrived since may be copied from them.",
   firstLateAnswers: (/** @type {number} */ max) => `Only the first ${count(max)} late answers are listed.`,
   right: "right",
   wrong: "wrong",
@@ -90,8 +89,6 @@ export default {
   ready: "Ready:",
   notReady: "Not ready:",
   showLobby: "Show the lobby",
-  scanYourCard: "Scan your team's card to join in.",
-  allReady: "Everyone is here!",
 
   tried: "Wrong answers:",
   count: "Count as found",

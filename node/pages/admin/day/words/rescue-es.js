@@ -73,7 +73,6 @@ export default {
   lateHelp:
     "Solo cuentan si tú lo decides. Según los teléfonos, se dieron antes del final, pero un teléfono puede indicar una hora falsa.",
   arrivedAt: (time) => `llegada: ${time}`,
-  lateAfterRelease: "Las soluciones están publicadas, así que una respuesta que llegó después puede estar copiada.",
   firstLateAnswers: (max) => `Solo se muestran las primeras ${count(max)} respuestas tardías.`,
   right: "correcta",
   wrong: "incorrecta",
@@ -89,8 +88,6 @@ export default {
   ready: "Listo:",
   notReady: "No está listo:",
   showLobby: "Mostrar la sala de espera",
-  scanYourCard: "Escanea la tarjeta de tu equipo para participar.",
-  allReady: "¡Ya estamos todos!",
 
   tried: "Respuestas incorrectas:",
   count: "Dar por encontrada",

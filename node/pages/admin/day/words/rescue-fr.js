@@ -73,7 +73,6 @@ export default {
   lateHelp:
     "Elles ne comptent que si vous les validez. D’après les téléphones, elles ont été données avant la fin, mais un téléphone peut indiquer une heure fausse.",
   arrivedAt: (time) => `arrivée\u00a0: ${time}`,
-  lateAfterRelease: "Les solutions sont publiées\u00a0: une réponse arrivée depuis a pu être recopiée.",
   firstLateAnswers: (max) => `Seules les ${count(max)} premières réponses tardives sont affichées.`,
   right: "juste",
   wrong: "fausse",
@@ -89,8 +88,6 @@ export default {
   ready: "Prête\u00a0:",
   notReady: "Pas prête\u00a0:",
   showLobby: "Afficher la salle d’attente",
-  scanYourCard: "Scannez la carte de votre équipe pour participer.",
-  allReady: "Tout le monde est là\u202f!",
 
   tried: "Mauvaises réponses\u00a0:",
   count: "Valider l’étape",

@@ -17,8 +17,7 @@ import { wordsOf } from "../../../shared/words.js";
 /**
  * @typedef {import("./columns.js").Plan} Plan
  *
- * @typedef {Omit<Api.Imported, "questions"> & Partial<Api.Imported> & { asks: Api.ImportAsk[] }} Imported Release 0.5.0
- *   sends no `questions`.
+ * @typedef {Api.Imported & { asks: Api.ImportAsk[] }} Imported
  */
 
 /** @type {typeof import("../words/import-en.js").default} */
@@ -58,20 +57,12 @@ export async function readPosition(id, text) {
 async function importFile(id, { body, headers }, plan) {
   const query = String(new URLSearchParams(plan));
   const path = /** @type {ReturnType<typeof pathOf>} */ (`${pathOf(id)}${query && `?${query}`}`);
-  /** @type {{ value: With<Partial<Imported>, "errors" | "error_count" | "notes" | "ignored"> }} */
+  /** @type {{ value: Api.ImportReport & Partial<Imported> }} */
   const { value } = await send("POST", path, body, headers).catch((/** @type {Refusal} */ refusal) => {
     if (refusal.told?.errors) return { value: /** @type {Api.ImportProblem} */ (refusal.told) };
     throw refusal;
   });
-  const { treasures = [], places = [] } = value;
-  // Release 0.4.0 sends neither rows nor tables.
-  const rowOf = (/** @type {Station} */ one, /** @type {number} */ at) => ({
-    .../** @type {Omit<Station, "photo" | "tips">} */ (one),
-    ...one.at,
-    ...places[at],
-    imported: true,
-  });
-  return { treasures, places, rows: treasures.map(rowOf), tables: [], asks: [], ...value };
+  return { treasures: [], places: [], asks: [], ...value };
 }
 
 /**
@@ -142,7 +133,7 @@ function Report({ imported }) {
   const { treasures, rows, asks, errors, error_count, notes, ignored } = imported;
   if (asks.length > 0 || lacksRoles(imported)) return null;
   // A table's unused columns are questions.
-  const names = imported.questions && imported.tables.length > 0 ? [] : ignored.names;
+  const names = imported.tables.length > 0 ? [] : ignored.names;
   const unused = names.slice(0, NAMES_SHOWN).join(", ") + (names.length > NAMES_SHOWN ? ", …" : "");
   return html`${unused && html`<p class="quiet">${w.ignoredNames(unused)}</p>`}
     ${ignored.lines > 0 && treasures.length > 0 && html`<p class="quiet">${w.ignoredLines(ignored.lines)}</p>`}

@@ -3,7 +3,6 @@ import { html, useLayoutEffect, useRef, useState } from "../../../vendor/preact.
 import { Choice, Toggle } from "../choice.js";
 import { CheckField, faultsAt, Messages, NumberField, randomCode, TextField } from "../fields.js";
 import { PictureField } from "../picture-field.js";
-import { defaultMatch, supports } from "../support.js";
 import { PlaceField } from "./place-field.js";
 import { editStation, merged, roleOf } from "./edits.js";
 import { Links } from "./links.js";
@@ -35,13 +34,12 @@ const SCHEDULE_KEYS = ["window", "decay"];
 /** @param {Station} station @param {string} key */
 function hasField(station, key) {
   if (key === "area") return places.needsPlace(station);
-  if (key === "voucher") return supports.openJoin && "supply" in station;
-  if (key === "alt") return supports.scan && "picture" in station;
-  if (key === "link") return supports.photos;
-  if (key === "requires_any" || SCHEDULE_KEYS.includes(key)) return supports.timed;
+  if (key === "voucher") return "supply" in station;
+  if (key === "alt") return "picture" in station;
+  if (key === "link" || key === "requires_any" || SCHEDULE_KEYS.includes(key)) return true;
   if (station.photo && (key === "photo" || key === "tries")) return true;
   const asks = "answers" in station && ANSWER_KEYS.some((one) => one === key);
-  return FORM_KEYS.split(" ").includes(key) || (supports.questions && (asks || STORY_KEYS.includes(key)));
+  return FORM_KEYS.split(" ").includes(key) || asks || STORY_KEYS.includes(key);
 }
 
 /** @param {Card} card */
@@ -102,7 +100,7 @@ function useWay({ station, edit }) {
   const earlier = useRef(
     /** @type {Partial<Station>} */ ({
       code: randomCode(),
-      match: defaultMatch(),
+      match: "auto",
       shown: station.area ? undefined : true,
     }),
   ).current;
@@ -131,7 +129,7 @@ function Scan({ station, bind }) {
   /** So that a printed card survives unticking. */
   const code = useRef("");
   code.current = station.scan ?? (code.current || randomScanCode());
-  if (!supports.scan || ("supply" in station && !("scan" in station))) return null;
+  if ("supply" in station && !("scan" in station)) return null;
   return html`<${CheckField} ...${bind("scan")} on=${code.current} label=${qw.scan} help=${qw.scanHelp} />`;
 }
 
@@ -171,7 +169,7 @@ function Main(card) {
   const points =
     (role !== "start" || station.points !== 0) &&
     html`<${NumberField} ...${bind("points")} label=${sw.points} help=${role === "finish" && tw.finishHelp} />`;
-  const lacking = { photo: role || !supports.photos, question: role === "start" };
+  const lacking = { photo: role, question: role === "start" };
   const ways = Object.entries(sw.ways).filter(([one]) => one === way || !Object(lacking)[one]);
   const has = (/** @type {string[]} */ keys) => keys.some((key) => key in station);
   const asking = () =>
@@ -184,12 +182,7 @@ function Main(card) {
       >
         ${hint}<${Scan} ...${card} />${place}
       <//>
-      <${Fold}
-        card=${card}
-        title=${supports.questions ? qw.scoring : sw.points}
-        keys=${["points", "match", ...PENALTY_KEYS]}
-        used=${has(PENALTY_KEYS)}
-      >
+      <${Fold} card=${card} title=${qw.scoring} keys=${["points", "match", ...PENALTY_KEYS]} used=${has(PENALTY_KEYS)}>
         ${points}<${JudgingForm} ...${card} />
       <//>`;
   const seeking = () =>
@@ -268,7 +261,7 @@ export function StationForm({ id, form, index, remove, duplicate, showMap }) {
     }),
   };
   const { bind } = card;
-  const isTimed = supports.timed && SCHEDULE_KEYS.some((key) => key in station);
+  const isTimed = SCHEDULE_KEYS.some((key) => key in station);
   const [more, setMore] = useState(isTimed || ["supply", "one_of", "requires_any"].some((key) => key in station));
   // The menus list all stations, so they are rendered only when needed.
   const needsLinks =
@@ -280,11 +273,11 @@ export function StationForm({ id, form, index, remove, duplicate, showMap }) {
     ${role && html`<p class="advice">${tw.roleHelps[role]}</p>`}
     <${TextField} ...${bind("title")} label=${sw.title} />
     <${Main} ...${card} />
-    ${supports.questions && html`<${StoryForm} ...${card} />`}
+    <${StoryForm} ...${card} />
     <details open=${more} onToggle=${(/** @type {Toggle} */ event) => setMore(event.target.open)}>
-      <summary>${!supports.timed ? sw.more : role ? tw.moreOfRole : tw.more}</summary>
+      <summary>${role ? tw.moreOfRole : tw.more}</summary>
       <div class="fields">
-        ${supports.timed && schedule}${(!role || "supply" in station) && html`<${Prize} ...${card} />`}
+        ${schedule}${(!role || "supply" in station) && html`<${Prize} ...${card} />`}
         ${needsLinks && html`<${Links} ...${card} />`}
       </div>
     </details>

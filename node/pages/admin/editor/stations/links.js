@@ -2,15 +2,11 @@
 import { html, useRef, useState } from "../../../vendor/preact.js";
 import { Toggle } from "../choice.js";
 import { Field, randomId, SelectField } from "../fields.js";
-import { supports } from "../support.js";
 import { tw } from "../words.js";
 import * as edits from "./edits.js";
 import { numberedName, sw } from "./words.js";
 
 /** @typedef {import("./card.js").Card} Card */
-
-/** The most that a station can require below level 14. */
-const REQUIRES_MAX_EARLIER = 16;
 
 /**
  * Some of the hunt's stations, and a menu to add one. Arrow keys change a menu's value, so a button confirms it.
@@ -70,7 +66,7 @@ function HowMany({ station, bind }) {
 function Requires(card) {
   const { form, station, edit } = card;
   const chosen = edits.requiresOf(station);
-  const room = (supports.timed ? edits.REQUIRES_MAX : REQUIRES_MAX_EARLIER) - chosen.length;
+  const room = edits.REQUIRES_MAX - chosen.length;
   const offered = room > 0 ? edits.requirableBy(form.hunt, station) : [];
   const set = (/** @type {string[]} */ ids) => edit((one) => edits.requiring(one, ids));
   const addAll = (/** @type {{ currentTarget: HTMLElement }} */ { currentTarget }) => {
@@ -78,7 +74,7 @@ function Requires(card) {
     set([...chosen, ...offered.slice(0, room).map(({ id }) => id)]);
   };
   const isListed = edits.orderOf(form.hunt) === "listed";
-  const offersAll = supports.timed && !isListed && chosen.length > 0 && offered.length > 1;
+  const offersAll = !isListed && chosen.length > 0 && offered.length > 1;
   return html`<${StationPicker}
       ...${{ card, chosen }}
       name="requires"
@@ -89,7 +85,7 @@ function Requires(card) {
       remove=${(/** @type {string} */ id) => set(chosen.filter((one) => one !== id))}
     />
     ${offersAll && html`<p><button type="button" onClick=${addAll}>${tw.addOthers(Math.min(room, offered.length))}</button></p>`}
-    ${supports.timed && (chosen.length > 1 || station.requires_any) && html`<${HowMany} ...${card} />`}`;
+    ${(chosen.length > 1 || station.requires_any) && html`<${HowMany} ...${card} />`}`;
 }
 
 /** @param {Card} card */

@@ -2,7 +2,6 @@
 import { html, useRef, useState } from "../../../vendor/preact.js";
 import { Choice } from "../choice.js";
 import { faultsAt, fieldOf, Messages, NumberField, SelectField } from "../fields.js";
-import { supports } from "../support.js";
 import * as questions from "./questions.js";
 import { qw, sw } from "./words.js";
 
@@ -106,9 +105,7 @@ function Answers(card) {
     <legend>${sw.answers}</legend>
     ${rows.map(row)}
     <${Messages} faults=${form.faults} path=${[...path, "answers"]} exact />
-    <p class="help" id="answers-help">
-      ${supports.questions ? qw.answersHelp(limits.max) : sw.answersHelp(limits.max)}
-    </p>
+    <p class="help" id="answers-help">${qw.answersHelp(limits.max)}</p>
   </fieldset>`;
 }
 
@@ -200,7 +197,7 @@ function Penalties({ station, bind, role }) {
 
 /** @param {Card} card of a station with `answers` */
 export const JudgingForm = (card) =>
-  supports.questions && html`<${Penalties} ...${card} />${!card.station.choices && html`<${Comparison} ...${card} />`}`;
+  html`<${Penalties} ...${card} />${!card.station.choices && html`<${Comparison} ...${card} />`}`;
 
 /** @param {Card} card of a station with `answers` */
 export function AnswerForm(card) {
@@ -208,7 +205,7 @@ export function AnswerForm(card) {
   const kind = questions.answerKindOf(station);
   /** So that arrowing through the choice loses nothing. */
   const earlier = useRef(/** @type {Partial<Record<questions.AnswerKind, Station>>} */ ({})).current;
-  if (!supports.questions || (card.role && kind === "typed")) return html`<${Answers} ...${card} />`;
+  if (card.role && kind === "typed") return html`<${Answers} ...${card} />`;
   const choose = (/** @type {questions.AnswerKind} */ next) => {
     earlier[kind] = station;
     edit((one) => questions.withAnswerKind(one, next, earlier[next]));

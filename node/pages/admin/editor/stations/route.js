@@ -2,7 +2,6 @@
 import { html } from "../../../vendor/preact.js";
 import { Choice, Toggle } from "../choice.js";
 import { Messages, NumberField, SelectField } from "../fields.js";
-import { supports } from "../support.js";
 import * as edits from "./edits.js";
 import { nameOf, numberedName, sw } from "./words.js";
 
@@ -36,11 +35,11 @@ function Stops({ hunt, change, faults }) {
 /** @param {Form} form */
 function Ahead(form) {
   const { hunt, change } = form;
-  const all = supports.scan && edits.loadsAll(hunt);
+  const all = edits.loadsAll(hunt);
   const set = (/** @type {boolean} */ on) => change((tree) => edits.setLoadsAll(tree, on));
   const help = all ? sw.loadsAllHelp : sw.loadsSomeHelp;
-  return html`${supports.scan && html`<${Toggle} label=${sw.loadAll} checked=${all} ...${{ help, set }} />`}
-  ${!all && html`<${NumberField} ...${form} path=${["route", "ahead"]} label=${sw.ahead} help=${sw.aheadHelp} placeholder="1" />`}`;
+  return html`<${Toggle} label=${sw.loadAll} checked=${all} ...${{ help, set }} />
+    ${!all && html`<${NumberField} ...${form} path=${["route", "ahead"]} label=${sw.ahead} help=${sw.aheadHelp} placeholder="1" />`}`;
 }
 
 /** @param {{ hunt: Definition }} props */

@@ -1,7 +1,6 @@
 /** The organiser's actions on the list of stations and its map, with their undo, focus and announcements. */
 import { useLayoutEffect, useRef, useState } from "../../../vendor/preact.js";
 import { randomCode, randomId } from "../fields.js";
-import { defaultMatch } from "../support.js";
 import * as edits from "./edits.js";
 import { lacksPlace, placed, RADIUS, stationLike } from "./places.js";
 import { nextWindow } from "./schedule.js";
@@ -76,7 +75,7 @@ export function useActions({ hunt, change }, kind, root) {
   };
   const add = (/** @type {Place | undefined} */ at) => {
     if (stations.length >= edits.STATIONS_MAX) return;
-    const fresh = { id: randomId(), code: randomCode(), scan: randomScanCode(), match: defaultMatch() };
+    const fresh = { id: randomId(), code: randomCode(), scan: randomScanCode(), match: /** @type {const} */ ("auto") };
     const model = /** @type {Station} */ (edits.ordinaryStations(hunt).at(-1) ?? MODELS[kind] ?? MODELS.place);
     const window = nextWindow(hunt);
     const like = edits.merged(stationLike(model, fresh), { window, decay: window && model.decay });

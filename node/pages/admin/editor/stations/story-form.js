@@ -1,7 +1,6 @@
 /** The part of a station's form for a link, tips on request, skipping, and the text after a find. */
 import { html, useRef, useState } from "../../../vendor/preact.js";
 import { CheckField, DurationField, LinkField, Messages, NumberField, TextField } from "../fields.js";
-import { supports } from "../support.js";
 import { tw } from "../words.js";
 import { merged } from "./edits.js";
 import { qw } from "./words.js";
@@ -30,7 +29,6 @@ function Tip({ station, path, bind, at, remove }) {
     <${TextField} ...${bindTip("text")} label=${qw.tip(at + 1)} rows=${2} />
     <${NumberField} ...${bindTip("cost")} label=${qw.tipCost(at + 1)} placeholder="0" />
     ${
-      supports.timed &&
       station.window &&
       html`<${DurationField} ...${bindTip("delay_ms")} label=${tw.tipDelay(at + 1)} placeholder="0" />`
     }
@@ -60,7 +58,7 @@ export function StoryForm(card) {
   return html`<details open=${open} ref=${root} onToggle=${(/** @type {Toggle} */ event) => setOpen(event.target.open)}>
     <summary>${qw.story}</summary>
     <div class="fields">
-      ${supports.photos && html`<${LinkField} ...${bind("link")} label=${qw.link} help=${qw.linkHelp} />`}
+      <${LinkField} ...${bind("link")} label=${qw.link} help=${qw.linkHelp} />
       ${tips.map((_, at) => html`<${Tip} key=${at} ...${card} at=${at} remove=${() => remove(at)} />`)}
       <div class="field" hidden=${role === "start"}>
         ${tips.length < TIPS_MAX && html`<button type="button" class="add-tip" onClick=${add}>${qw.addTip}</button>`}

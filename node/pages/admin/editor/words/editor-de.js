@@ -16,7 +16,6 @@ export default {
     "Funde ohne Netz zählen nur, wenn sie vor closes_at ankommen. Setze late_ms, damit alle Zeit haben, wieder online zu gehen.",
   commentsNotStored:
     "Kommentare und Formatierung werden beim Veröffentlichen nicht gespeichert. Bewahre eine eigene Kopie auf, wenn du sie brauchst.",
-  draftKept: "Unveröffentlichter Entwurf. Er bleibt erhalten, bis du dich abmeldest oder diesen Tab schließt.",
   draftNotKept:
     "Der Entwurf ließ sich nicht speichern, weil der Speicher des Browsers voll ist. Veröffentliche oder kopiere ihn, bevor du die Seite verlässt.",
   draftStale: (version) =>

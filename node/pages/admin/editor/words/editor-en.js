@@ -14,8 +14,6 @@ export default {
     "Finds made offline count only if they arrive before closes_at. Set late_ms to give your players time to get back online.",
   commentsNotStored:
     "Comments and layout are not stored when you publish. Keep your own copy of the file if you need them.",
-  // Only release 0.5.0 uses this one, and may load these texts during an upgrade.
-  draftKept: "Unpublished draft. It is kept until you sign out or close this tab.",
   draftNotKept:
     "This draft could not be saved, because the browser's storage is full. Publish or copy it before you leave this page.",
   draftStale: (/** @type {number} */ version) =>

@@ -16,7 +16,6 @@ export default {
     "Los hallazgos hechos sin conexión solo cuentan si llegan antes de closes_at. Define late_ms para dar tiempo a que los teléfonos vuelvan a conectarse.",
   commentsNotStored:
     "Los comentarios y el formato no se guardan al publicar. Conserva tu propia copia del archivo si los necesitas.",
-  draftKept: "Borrador sin publicar. Se conserva hasta que cierres la sesión o esta pestaña.",
   draftNotKept:
     "No se ha podido guardar este borrador porque el almacenamiento del navegador está lleno. Publícalo o cópialo antes de salir de esta página.",
   draftStale: (version) =>

@@ -16,7 +16,6 @@ export default {
     "Les trouvailles faites hors ligne ne comptent que si elles arrivent avant closes_at. Définissez late_ms pour laisser aux joueurs le temps de se reconnecter.",
   commentsNotStored:
     "Les commentaires et la mise en forme ne sont pas enregistrés à la publication. Gardez une copie du fichier si vous en avez besoin.",
-  draftKept: "Brouillon non publié. Il est conservé jusqu’à votre déconnexion ou à la fermeture de cet onglet.",
   draftNotKept:
     "Ce brouillon n’a pas pu être enregistré, car le stockage du navigateur est plein. Publiez-le ou copiez-le avant de quitter cette page.",
   draftStale: (version) =>

@@ -247,6 +247,5 @@ export default {
     invalid_tolerance: "Die Toleranz muss eine Zahl ohne Einheit sein, etwa 0,5.",
     too_many_tips: "Eine Station kann {max} Tipps haben. Entferne einige.",
     invalid_cost: "Die Kosten eines Tipps müssen eine ganze Zahl von 0 bis zu den {high} Punkten der Station sein.",
-    column_needs_level: "Die Spalte „{column}“ und andere dieser Art entfallen, bis der Server aktualisiert ist.",
   },
 };

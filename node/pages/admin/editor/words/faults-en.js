@@ -224,6 +224,5 @@ export default {
     invalid_tolerance: "The tolerance must be a number without a unit, such as 0.5.",
     too_many_tips: "A station can have {max} tips. Remove some.",
     invalid_cost: "A tip's cost must be a whole number from 0 to the station's {high} points.",
-    column_needs_level: "The column “{column}” and others of its kind are left out until the server has been upgraded.",
   },
 };

@@ -235,6 +235,5 @@ export default {
     invalid_tolerance: "La tolerancia debe ser un número sin unidad, por ejemplo 0,5.",
     too_many_tips: "Una estación puede tener {max} ayudas. Quita algunas.",
     invalid_cost: "El coste de una ayuda debe ser un número entero entre 0 y los {high} puntos de la estación.",
-    column_needs_level: "La columna «{column}» y las de su tipo se omiten hasta que se actualice el servidor.",
   },
 };

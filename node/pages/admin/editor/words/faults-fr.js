@@ -252,7 +252,5 @@ export default {
     invalid_tolerance: "La tolérance doit être un nombre sans unité, par exemple 0,5.",
     too_many_tips: "Une étape peut avoir {max} coups de pouce. Retirez-en.",
     invalid_cost: "Le coût d’un coup de pouce doit être un entier entre 0 et les {high} points de l’étape.",
-    column_needs_level:
-      "La colonne «\u00a0{column}\u00a0» et celles du même type sont ignorées tant que le serveur n’a pas été mis à jour.",
   },
 };

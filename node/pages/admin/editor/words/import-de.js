@@ -17,13 +17,6 @@ export default {
   reading: "Die Datei wird gelesen…",
   found: (stations) =>
     stations > 0 ? `${counted(stations, "Station", "Stationen")} gefunden.` : "Keine Stationen gefunden.",
-  kinds: {
-    typed: "Antwort zum Eintippen",
-    choices: "Auswahlfragen",
-    tips: "Mit Tipps",
-    after: "Mit Text nach dem Fund",
-  },
-  kindCount: (kind, stations) => `${kind}: ${count(stations)}`,
   assign: "Wähle, was in jeder Spalte steht. Eine Station braucht eine richtige Antwort, einen Ort oder einen Code.",
   unclear: "Diese Datei lässt sich auf mehrere Arten lesen.",
   columns: "Was in jeder Spalte steht",

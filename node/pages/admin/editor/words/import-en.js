@@ -15,9 +15,6 @@ export default {
   reading: "Reading the file…",
   found: (/** @type {number} */ stations) =>
     stations > 0 ? `${counted(stations, "station", "stations")} found.` : "No stations found.",
-  // Only release 0.5.0 uses these two, and may load these texts during an upgrade.
-  kinds: { typed: "Typed answers", choices: "Multiple choice", tips: "With tips", after: "With a text after the find" },
-  kindCount: (/** @type {string} */ kind, /** @type {number} */ stations) => `${kind}: ${count(stations)}`,
   assign: "Choose what each column contains. A station needs a right answer, a place or a code.",
   unclear: "This file can be read in more than one way.",
   columns: "What each column contains",

@@ -18,13 +18,6 @@ export default {
     stations > 0
       ? `${counted(stations, "estación encontrada", "estaciones encontradas")}.`
       : "No se encontró ninguna estación.",
-  kinds: {
-    typed: "Respuestas escritas",
-    choices: "Opción múltiple",
-    tips: "Con ayudas",
-    after: "Con texto tras el hallazgo",
-  },
-  kindCount: (kind, stations) => `${kind}: ${count(stations)}`,
   assign: "Elige qué contiene cada columna. Una estación necesita una respuesta correcta, un lugar o un código.",
   unclear: "Este archivo se puede leer de varias formas.",
   columns: "Qué contiene cada columna",

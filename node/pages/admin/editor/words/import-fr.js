@@ -16,13 +16,6 @@ export default {
   reading: "Lecture du fichier…",
   found: (stations) =>
     stations > 0 ? `${counted(stations, "étape trouvée", "étapes trouvées")}.` : "Aucune étape trouvée.",
-  kinds: {
-    typed: "Réponses à saisir",
-    choices: "Choix multiple",
-    tips: "Avec coup de pouce",
-    after: "Avec un texte après la trouvaille",
-  },
-  kindCount: (kind, stations) => `${kind}\u00a0: ${count(stations)}`,
   assign: "Indiquez le contenu de chaque colonne. Une étape a besoin d’une bonne réponse, d’un lieu ou d’un code.",
   unclear: "Ce fichier peut se lire de plusieurs façons.",
   columns: "Contenu de chaque colonne",

@@ -41,7 +41,5 @@ export default {
     too_large: "Die Datei ist größer, als eine gespeicherte Suche sein kann: 10 MB, mit 1 MB Text und 256 Bildern.",
     wrong_picture: "Ein Bild in der Datei wurde verändert. Entferne es aus der Datei und füge es im Editor hinzu.",
     invalid_hunt: "Die hunt.json der Datei hat Fehler oder stammt aus einer neueren Version von Cairn:",
-    unknown_path:
-      "Dieser Server ist zu alt für gespeicherte Suchen. Bitte die Administration, das Update abzuschließen.",
   },
 };

@@ -39,6 +39,5 @@ export default {
     too_large: "The file is larger than a saved hunt can be: 10 MB, with 1 MB of text and 256 pictures.",
     wrong_picture: "A picture in the file has been changed. Remove it from the file, and add it in the editor.",
     invalid_hunt: "The file’s hunt.json has errors, or is from a newer version of Cairn:",
-    unknown_path: "This server is too old for saved hunts. Ask your administrator to finish upgrading it.",
   },
 };

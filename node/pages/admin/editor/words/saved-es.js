@@ -43,7 +43,5 @@ export default {
     too_large: "El archivo supera el tamaño de una búsqueda guardada: 10 MB, con 1 MB de texto y 256 imágenes.",
     wrong_picture: "Se ha modificado una imagen del archivo. Quítala del archivo y añádela en el editor.",
     invalid_hunt: "El hunt.json del archivo tiene errores o es de una versión más reciente de Cairn:",
-    unknown_path:
-      "Este servidor es demasiado antiguo para las búsquedas guardadas. Pide a tu administrador que termine de actualizarlo.",
   },
 };

@@ -45,7 +45,5 @@ export default {
     too_large: "Le fichier dépasse la taille d’une chasse enregistrée\u00a0: 10 Mo, dont 1 Mo de texte et 256 images.",
     wrong_picture: "Une image du fichier a été modifiée. Retirez-la du fichier, puis ajoutez-la dans l’éditeur.",
     invalid_hunt: "Le fichier hunt.json contient des erreurs, ou provient d’une version plus récente de Cairn\u00a0:",
-    unknown_path:
-      "Ce serveur est trop ancien pour les chasses enregistrées. Demandez à votre administrateur d’en terminer la mise à jour.",
   },
 };

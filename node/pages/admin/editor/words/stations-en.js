@@ -57,10 +57,7 @@ export default {
   answers: "Accepted answers",
   answer: (/** @type {number} */ number) => `Answer ${number}`,
   anotherAnswer: "Another spelling (optional)",
-  answersHelp: (/** @type {number} */ most) =>
-    `Up to ${most}. Capitals, accents, spaces and punctuation do not matter, but spelling does.`,
   alsoPlace: "Players must also be at the place",
-  more: "Prize and order",
   prize: "This station has a prize",
   prizeHelp: "Only the first to find it get the prize and the points.",
   prizeOffRoute: "Only the first to find it get the prize and the points, so it is not part of the route.",

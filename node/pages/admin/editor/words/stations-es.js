@@ -57,10 +57,7 @@ export default {
   answers: "Respuestas aceptadas",
   answer: (number) => `Respuesta ${number}`,
   anotherAnswer: "Otra forma (opcional)",
-  answersHelp: (most) =>
-    `Hasta ${most}. No importan las mayúsculas, las tildes, los espacios ni la puntuación, pero sí las erratas.`,
   alsoPlace: "También hay que estar en el lugar",
-  more: "Premio y orden",
   prize: "Esta estación tiene premio",
   prizeHelp: "Solo los primeros reciben el premio y los puntos.",
   prizeOffRoute: "Solo los primeros reciben el premio y los puntos, así que queda fuera de la ruta.",

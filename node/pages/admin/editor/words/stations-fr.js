@@ -58,10 +58,7 @@ export default {
   answers: "Réponses acceptées",
   answer: (number) => `Réponse ${number}`,
   anotherAnswer: "Autre formulation (facultatif)",
-  answersHelp: (most) =>
-    `Jusqu’à ${most}. Majuscules, accents, espaces et ponctuation sont ignorés, mais pas les fautes.`,
   alsoPlace: "Il faut aussi être sur place",
-  more: "Lot et ordre",
   prize: "Cette étape fait gagner un lot",
   prizeHelp: "Seuls les premiers obtiennent le lot et les points.",
   prizeOffRoute: "Seuls les premiers obtiennent le lot et les points\u00a0: l’étape sort donc du parcours.",
