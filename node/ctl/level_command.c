@@ -19,18 +19,30 @@ static void print_until(const json_t *level)
     (void)printf(" until %s UTC", text);
 }
 
+static void print_exclusion(const json_t *nodes)
+{
+    (void)fputs(" (if lost for good: `cairnctl level raise --without ", stdout);
+    for (size_t i = 0; i < json_array_size(nodes); i++) {
+        const char *name = json_string_value(json_array_get(nodes, i));
+        (void)fputs(i > 0 ? "," : "", stdout);
+        print_clean(stdout, name != NULL ? name : "");
+    }
+    (void)fputs("`)", stdout);
+}
+
 void ctl_print_level(const json_t *level)
 {
     const char *waits = print_text(level, "waits_for");
     const json_t *nodes = json_object_get(level, "nodes");
     const bool held = json_is_true(json_object_get(level, "held"));
+    const bool migrating = json_is_true(json_object_get(level, "migrating"));
     (void)printf("level    %lld", print_integer(level, "level"));
-    if (json_is_true(json_object_get(level, "migrating")))
+    if (migrating)
         (void)fputs(", migrating", stdout);
     if (json_object_get(level, "next") != NULL)
         (void)printf("; %lld ", print_integer(level, "next"));
     if (strcmp(waits, "nodes") == 0) {
-        (void)fputs("is waiting for an upgrade of ", stdout);
+        (void)fputs(migrating ? "is waiting for " : "is waiting for an upgrade of ", stdout);
         print_list(stdout, nodes);
     } else if (strcmp(waits, "rest") == 0) {
         (void)fputs("is delayed by a recent node restart", stdout);
@@ -42,6 +54,8 @@ void ctl_print_level(const json_t *level)
             print_list(stdout, nodes);
         }
     }
+    if (migrating && json_array_size(nodes) > 0)
+        print_exclusion(nodes);
     if (held) {
         (void)fputs(strcmp(waits, "operator") == 0 ? "is on hold"
                                                    : "; an operator has put it on hold",

@@ -87,13 +87,14 @@ TEST(the_status_of_a_migrating_cluster_says_what_the_level_waits_for)
     fake->faults.cluster =
         "{\"cluster_id\":\"c0ffee\",\"node\":\"n1\",\"members\":[],\"ranges\":[],\"level\":{"
         "\"level\":5,"
-        "\"migrating\":true,\"next\":6,\"waits_for\":\"nodes\",\"nodes\":[\"n3\"]}}";
+        "\"migrating\":true,\"next\":6,\"waits_for\":\"nodes\",\"nodes\":[\"n2\",\"n3\"]}}";
     struct run *result = ctl(fake, WORDS("status"));
     assert_int_equal(result->code, 1);
     tool_assert_contains(result->out.text,
-                         "level    5, migrating; 6 is waiting for an upgrade of n3\n");
+                         "level    5, migrating; 6 is waiting for n2, n3 (if lost for good: "
+                         "`cairnctl level raise --without n2,n3`)\n");
     assert_null(strstr(result->out.text, "board"));
-    assert_string_equal(fake->last_target, "/v1/cluster"); /* the other routes would fail */
+    assert_string_equal(fake->last_target, "GET /v1/cluster?"); /* the other routes would fail */
     free(result);
 }
 
