@@ -15,7 +15,7 @@ uint32_t option_number32(const char *text, uint32_t low, uint32_t high, struct a
 char *option_next_entry(char **rest);
 
 /* Parses the command line, passing `input` to the parser. On a usage error, prints it and exits
- * with EXIT_USAGE. --version prints argp_program_version ("cairnd 0.3.0"), which the program must
+ * with EXIT_USAGE. --version prints argp_program_version ("cairnd 1.2.3"), which the program must
  * define, followed by the commit and the highest cluster level that it supports. */
 void option_parse(const struct argp *argp, int count, char **arguments, void *input);
 

@@ -14,7 +14,6 @@
 #include "node/photos/collector_pass.h"
 #include "node/photos/photos.h"
 #include "node/turn/metrics.h"
-#include "node/turn/migration.h"
 #include "node/turn/node.h"
 
 #define SECOND_US UINT64_C(1000000)
@@ -455,7 +454,7 @@ static void on_tick(void *context)
     observe(collector, &status);
     raise_alarms(collector, &status);
     warn_of_kept_photos(collector);
-    if (migration_ruled_out(node_cluster(collector->node)))
+    if (node_may_serve(collector->node))
         begin_if_due(collector, &status);
 }
 

@@ -144,8 +144,7 @@ static bool admit(const struct call *call)
            (!access_first || routes_authorize(call, method->access)) &&
            (!method->sheds || routes_admit_load(call)) &&
            (access_first || routes_authorize(call, method->access)) &&
-           (!method->needs_cluster || routes_settings(call) != NULL) &&
-           (method->level.deferred || routes_admit_level(call)) &&
+           (!method->needs_cluster || routes_settings(call) != NULL) && routes_admit_level(call) &&
            (method->share == SHARE_NONE ||
             routes_admit_share(call, &(struct share_need){.kind = method->share})) &&
            (method->share != SHARE_COMMANDS || routes_admit_player_writes(call, 1));

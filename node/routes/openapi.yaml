@@ -135,7 +135,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/claims:
     post:
@@ -184,7 +183,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/players/{player}:
     get:
@@ -268,9 +266,7 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
-          description: |
-            The player has a claim on a limited treasure that is pending until its epoch is settled (`conflict`); or,
-            below level 12, the range has no capacity for more erasures (`full`).
+          description: The player has a claim on a limited treasure, pending until its epoch is settled (`conflict`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -279,7 +275,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/players/{player}/actions/{seq}:
     get:
@@ -332,7 +327,7 @@ paths:
       summary: Get the signed receipt of a find, or of a claim on a limited treasure
       description: |
         Fetch and keep it as soon as the claim is answered: it proves that the claim was made, and when, should the list
-        of winners name someone else. Requires level 4.
+        of winners name someone else.
       security: [{ player: [] }, { backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -377,7 +372,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/players/{player}/solutions:
     get:
@@ -386,7 +380,7 @@ paths:
       summary: Get the solutions of a player's questions after the hunt
       description: |
         It opens once the hunt's key `solutions` equals its `instance`, and the leaderboard is final and not frozen.
-        That holds for every caller. Requires level 13.
+        That holds for every caller.
       security: [{ player: [] }, { backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -426,7 +420,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
 
   /v1/hunts/{hunt}/players/{player}/name:
@@ -439,7 +432,7 @@ paths:
         current epoch on; leaderboards of closed epochs do not change. An empty name removes the name. Naming someone
         who has not played yet creates the player, with score 0, except with an organiser token. Names need not be unique.
 
-        From level 7, players cannot name themselves while they are banned, nor after someone else has removed their
+        Players cannot name themselves while they are banned, nor after someone else has removed their
         name, until a back end, the organiser or the administrator sets a new one.
       security: [{ player: [] }, { backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
@@ -495,7 +488,6 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/NameProblem" } }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
   /v1/hunts/{hunt}/players/{player}/division:
@@ -505,7 +497,7 @@ paths:
       summary: Set a player's division
       description: |
         The player's state shows it at once, and leaderboards from the current epoch on. A frozen leaderboard follows it
-        too. An empty `division` takes the player out of theirs. Requires level 14.
+        too. An empty `division` takes the player out of theirs.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -546,7 +538,6 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/join:
     post:
@@ -561,10 +552,9 @@ paths:
         With `join.rename: false`, only a player's first join sets a name. Only the first sets a `division`.
 
         An administrator or organiser creates a player, such as a team, by joining without `code`. `join.max` applies to
-        that, but `join.closed` and the limits on attempts do not. A `code` is checked whoever sends it. Adding a player
-        while joining is closed requires level 10.
+        that, but `join.closed` and the limits on attempts do not. A `code` is checked whoever sends it.
 
-        From level 13, they can keep a player of an earlier run, by sending that player's last `token` in place of `key`
+        They can keep a player of an earlier run, by sending that player's last `token` in place of `key`
         and `code`. The player gets the same ID and team code, and a new token; codes that were replaced stay revoked.
         Repeat the request until it succeeds, because a replaced code may work while it is half done.
       security: [{ organiser: [] }, { admin: [] }, {}]
@@ -627,7 +617,6 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/ThrottledProblem" } }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/name-check:
     post:
@@ -639,7 +628,7 @@ paths:
         stores and reserves nothing. The code is checked and throttled as for joining, and whoever has it can test names.
 
         Case, spaces, invisible characters and full-width forms are ignored; accents and punctuation are not. Banned and
-        erased players are left out. In a hunt of more than 1000 players, and below level 13, nothing is searched and
+        erased players are left out. In a hunt of more than 1000 players, nothing is searched and
         `taken` is false. Concurrent checks share one search, and may wait 200 ms for it.
       security: [{ organiser: [] }, { admin: [] }, {}]
       x-access: anyone with the join code
@@ -699,7 +688,7 @@ paths:
         A hunt's join code gives the IDs of the hunts that have it, listed or not. Only a generated one is found: 12 of
         the characters `CDFGHJKMNPRTWXY34679`.
 
-        From level 13, a team's code gives its hunt and its current token. The node searches each hunt's first 1064
+        A team's code gives its hunt and its current token. The node searches each hunt's first 1064
         players who are not banned. Case, spaces and dashes are ignored; O counts as 0, and I and L as 1.
       requestBody:
         required: true
@@ -773,7 +762,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/players/{player}/ban:
     put:
@@ -810,7 +798,6 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
-        "409": { $ref: "#/components/responses/CorrectionsFull" }
         "411": { $ref: "#/components/responses/LengthRequired" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
@@ -818,7 +805,6 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
     delete:
       operationId: unbanPlayer
@@ -864,7 +850,6 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/bans:
     post:
@@ -903,7 +888,6 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
-        "409": { $ref: "#/components/responses/CorrectionsFull" }
         "411": { $ref: "#/components/responses/LengthRequired" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
@@ -911,7 +895,6 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/players/{player}/corrections:
     get:
@@ -948,7 +931,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/players/{player}/adjustments/{key}:
     put:
@@ -1004,7 +986,6 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
     delete:
       operationId: withdrawAdjustment
@@ -1045,7 +1026,6 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/players/{player}/actions/{seq}/void:
     put:
@@ -1106,7 +1086,6 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/players/{player}/finds/{treasure}:
     put:
@@ -1117,9 +1096,9 @@ paths:
         Adds a find under the player's next unused `seq`, whatever the route, `requires`, the place, the times and a
         pause say. It earns what the treasure is worth now, less the tips that the player took but not their wrong
         answers; with `skip`, nothing. A client that meets that `seq` gets `conflict`, and renumbers. A void undoes it.
-        Idempotent: if the player holds the treasure, the response is that find, with `replayed`. Requires level 12.
+        Idempotent: if the player holds the treasure, the response is that find, with `replayed`.
 
-        With `as_of` (level 13), the grant stands for an earlier attempt of the player. It earns what the active version
+        With `as_of`, the grant stands for an earlier attempt of the player. It earns what the active version
         gives at that time, less the tips and wrong answers before it, and breaks ties by that time. Leaderboards count
         it only from now on.
 
@@ -1128,7 +1107,7 @@ paths:
           failure is always replaced. The events are then `voided` and `found`.
         - **A lost or sold-out claim** on a prize, which is a treasure with a `supply`. That claim keeps its outcome.
 
-        With `award` (level 14), a free unit of a prize goes to any player, valued now. It needs no earlier claim.
+        With `award`, a free unit of a prize goes to any player, valued now. It needs no earlier claim.
 
         A grant of a prize is a new `pending` claim, which wins at settlement unless an earlier one takes the unit. It
         gets the usual `won` or `lost` event, voucher and proof. A player who has a pending claim or an award gets that
@@ -1200,7 +1179,6 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/players/{player}/timer:
     put:
@@ -1211,8 +1189,7 @@ paths:
         Repairs a forgotten start or finish. An omitted time stays. If the player then has a finish time, they are granted
         the finish at its value for the new times, and an earlier finish is voided in the same step. The events are
         `voided` and `found`. It also works during a pause, after the cut-off and after the hunt's end. To remove a finish,
-        void it. Idempotent: a request that would change neither the times nor the value is not recorded again. Requires
-        level 14.
+        void it. Idempotent: a request that would change neither the times nor the value is not recorded again.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1261,7 +1238,6 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/leaderboard:
     get:
@@ -1272,7 +1248,7 @@ paths:
         Without `epoch`, returns the latest published leaderboard, complete or partial. The latest 16 epochs are
         retained. A complete leaderboard never changes, but caches must revalidate it, because it lists names that
         may be erased. From the hunt's `frozen_at` on, players and callers without a token keep getting
-        the scores of the last leaderboard that closed before that time. From level 7, that leaderboard still follows
+        the scores of the last leaderboard that closed before that time. That leaderboard still follows
         bans, names and erasures, and is partial while a range is unavailable or has not got the freeze.
         The freeze also applies to all data about players, awards and epochs.
 
@@ -1323,8 +1299,7 @@ paths:
       summary: Get the leaderboard around a player, at any rank
       description: |
         Entries are ordered by current score. Ranks come from the epoch's leaderboard, so they are absent for players
-        who are not on it yet. An unknown player has no neighbours. Only the top 1000 have a `division`, and below
-        level 8 a name.
+        who are not on it yet. An unknown player has no neighbours. Only the top 1000 have a `division`.
         Each request queries all ranges, so poll the player's page with `neighbours` instead.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1367,8 +1342,8 @@ paths:
         were when that epoch was settled. `limit` counts winners. Callers without a token get an empty list before the
         hunt's `opens_at`, and while it waits in its `lobby`.
 
-        With `voucher`, the list has only that voucher's winner, or is empty, and has no further page. That needs level
-        13 and a desk, back-end, organiser or admin token, and also works during a freeze.
+        With `voucher`, the list has only that voucher's winner, or is empty, and has no further page. That needs
+        a desk, back-end, organiser or admin token, and also works during a freeze.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/limit" }
@@ -1403,7 +1378,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesSilent" }
   /v1/hunts/{hunt}/proof:
     get:
@@ -1413,7 +1387,7 @@ paths:
       description: |
         One line per award and per voided award, up to the epoch that all ranges have settled, followed by a signed
         checkpoint of those lines. Anyone who has kept an earlier list can detect a changed, removed or inserted line
-        with `cairnctl verify`. Requires level 4.
+        with `cairnctl verify`.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/accept_encoding" }
@@ -1447,7 +1421,6 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesSilent" }
   /v1/hunts/{hunt}/proof/key:
     get:
@@ -1456,7 +1429,7 @@ paths:
       summary: Get the public key that verifies a hunt's proofs
       description: |
         One line, for `cairnctl verify --key`. The key is available from the hunt's first epoch and never changes:
-        publish it where it cannot be altered later. Requires level 4.
+        publish it where it cannot be altered later.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/accept_encoding" }
@@ -1483,7 +1456,6 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/players:
     get:
@@ -1499,7 +1471,7 @@ paths:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/limit" }
         - { $ref: "#/components/parameters/cursor" }
-        - { name: order, in: query, description: "`misses` and `wrong_codes` return one page: the players with the highest count above 0. They require level 7.", schema: { enum: [joined, misses, wrong_codes], default: joined } }
+        - { name: order, in: query, description: "`misses` and `wrong_codes` return one page: the players with the highest count above 0.", schema: { enum: [joined, misses, wrong_codes], default: joined } }
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
@@ -1528,12 +1500,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501":
-          description: The cluster's level is below 3, or below 7 for this `order` (`not_supported`). It rises once all nodes run this version.
-          headers:
-            Vary: { $ref: "#/components/headers/vary_origin" }
-          content:
-            application/problem+json: { schema: { anyOf: [{ $ref: "#/components/schemas/Problem" }, { $ref: "#/components/schemas/LevelProblem" }] } }
         "503": { $ref: "#/components/responses/RangesSilent" }
   /v1/hunts/{hunt}/treasures/{treasure}/finders:
     get:
@@ -1547,14 +1513,14 @@ paths:
         is a `next_cursor`.
 
         `sold_out=true` lists who came too late for a treasure with a `supply`: each player's first `sold_out` claim that
-        would otherwise have competed. Each range keeps its first 16, from level 14 on and while it has room for attempts.
+        would otherwise have competed. Each range keeps its first 16, while it has room for attempts.
       security: [{ backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/treasure" }
         - { $ref: "#/components/parameters/limit" }
         - { $ref: "#/components/parameters/cursor" }
-        - { name: sold_out, in: query, description: List the claims that were `sold_out` instead. Requires level 14., schema: { type: boolean, default: false } }
+        - { name: sold_out, in: query, description: List the claims that were `sold_out` instead., schema: { type: boolean, default: false } }
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
@@ -1583,13 +1549,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501":
-          description: The cluster's level is below 3, or below 14 with `sold_out` (`not_supported`). It rises once all nodes run this version.
-          headers:
-            Vary: { $ref: "#/components/headers/vary_origin" }
-          content:
-            application/problem+json:
-              schema: { anyOf: [{ $ref: "#/components/schemas/LevelProblem" }, { $ref: "#/components/schemas/Problem" }] }
         "503": { $ref: "#/components/responses/RangesSilent" }
   /v1/hunts/{hunt}/wrong-answers:
     get:
@@ -1599,18 +1558,18 @@ paths:
       description: |
         A wrong answer is stored if the hunt has `keep_answers`, or its treasure has `choices`, `tries` or `wrong_cost`:
         up to 8 different ones per player and treasure. Those of banned and erased players are left out. A page may hold
-        fewer than `limit` answers, or none: continue while there is a `next_cursor`. Requires level 12.
+        fewer than `limit` answers, or none: continue while there is a `next_cursor`.
 
         With `keep_answers`, an answer that was `ended` although its `time_ms` precedes `closes_at` is stored too, right
-        or wrong: the first per player and open question without a `supply`. Only `late=true` lists those. From level
-        14, none is stored once the solutions are released.
+        or wrong: the first per player and open question without a `supply`. Only `late=true` lists those. None is
+        stored once the solutions are released.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/limit" }
         - { $ref: "#/components/parameters/cursor" }
         - { name: player, in: query, description: Only this player's answers. It needs no range but theirs., schema: { $ref: "#/components/schemas/PlayerId" } }
-        - { name: late, in: query, description: List the answers that arrived too late instead. Requires level 13., schema: { type: boolean, default: false } }
+        - { name: late, in: query, description: List the answers that arrived too late instead., schema: { type: boolean, default: false } }
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
@@ -1640,12 +1599,6 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501":
-          description: The cluster's level is below 12, or below 13 for `late` (`not_supported`). It rises once all nodes run this version.
-          headers:
-            Vary: { $ref: "#/components/headers/vary_origin" }
-          content:
-            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "503": { $ref: "#/components/responses/RangesSilent" }
   /v1/hunts/{hunt}/photos:
     get:
@@ -1654,7 +1607,7 @@ paths:
       summary: List the photos that players have sent, earliest first
       description: |
         It includes those of banned players, but none that was rejected, erased or has expired. A page may hold fewer
-        than `limit` photos, or none: continue while there is a `next_cursor`. Requires level 13.
+        than `limit` photos, or none: continue while there is a `next_cursor`.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1690,7 +1643,6 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesSilent" }
     post:
       operationId: postPhoto
@@ -1698,7 +1650,7 @@ paths:
       summary: Upload a photo, and get the ticket for its claim
       description: |
         Send the ticket as `photo` in a claim within three minutes. A photo that no claim names is deleted, so a retry
-        is always safe. Requires level 13.
+        is always safe.
 
         Everything but the body is checked before the body is read, so `Expect: 100-continue` saves sending one that
         would be rejected. The body must arrive at 4 KiB a second on average, with no pause of `limits.request_ms`.
@@ -1767,14 +1719,13 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/RetryableProblem" } }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/photos/{photo}:
     get:
       operationId: getPhoto
       tags: [players]
       summary: Download a photo or its thumbnail
-      description: The player's device makes the thumbnail, so it can show something else. Requires level 13.
+      description: The player's device makes the thumbnail, so it can show something else.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1805,7 +1756,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/events:
     get:
@@ -1893,7 +1843,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesSilent" }
   /v1/hunts:
     get:
@@ -2053,7 +2002,7 @@ paths:
           in: query
           description: |
             Publish although some ranges have no quorum or do not respond. The response lists them in `missing_ranges`,
-            and they follow when they can. It has no effect below level 12.
+            and they follow when they can.
           schema: { type: boolean, default: false }
         - { name: If-Match, in: header, description: "The `ETag` of the version to replace, or `*` for any version.", schema: { type: string } }
         - { name: If-None-Match, in: header, description: "`*`: succeed only if the hunt does not exist yet.", schema: { type: string } }
@@ -2111,14 +2060,7 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/HuntProblem" } }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501":
-          description: |
-            The file is valid, but older nodes in the cluster do not support it (`not_supported`). `level` names those
-            nodes, or says what else keeps the level from rising.
-          headers:
-            Vary: { $ref: "#/components/headers/vary_origin" }
-          content:
-            application/problem+json: { schema: { $ref: "#/components/schemas/LevelProblem" } }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesUnavailable" }
         "504":
           description: |
@@ -2169,7 +2111,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesUnavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
   /v1/hunts/{hunt}/runs:
@@ -2232,7 +2173,6 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
   /v1/hunts/{hunt}/import:
@@ -2242,8 +2182,7 @@ paths:
       summary: Convert a file of places to treasures
       description: |
         Reads a table (XLSX, ODS, CSV) or a map (GPX, KML, KMZ, GeoJSON, uMap, IOF XML) as `cairnctl hunts import` does,
-        and stores nothing. Below level 12, it leaves out `match`, `choices`, `tolerance`, `tries`, `tips` and `after`,
-        and below level 13 `photo`, which needs `join`. The hunt need not exist.
+        and stores nothing. A `photo` in the result needs `join`. The hunt need not exist.
         The content decides the format, and `Content-Type` is ignored. With `Content-Encoding: gzip`,
         the file may have 16 MiB, if the body is within `limits.body_bytes`. A node reads one file at a time, for up to
         3 seconds of CPU time. It accepts 8 requests at once, and 2 for one hunt.
@@ -2362,7 +2301,7 @@ paths:
       summary: Unpack a saved hunt
       description: |
         Returns the hunt and the pictures of a file that `GET` has made, and stores nothing. To load it, `PUT` the hunt
-        and then each picture, which also checks them against the cluster's level and quotas. The hunt in the path need
+        and then each picture, which also checks them against the quotas. The hunt in the path need
         not exist, or be that of the file. The file may have 10 MiB, whatever `limits.body_bytes` is. `Content-Type` and
         other entries of the archive are ignored. Both methods share the queue of imports.
       security: [{ organiser: [] }, { admin: [] }, {}]
@@ -2434,7 +2373,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/files/{file}:
     get:
@@ -2479,7 +2417,6 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
     put:
       operationId: putFile
@@ -2529,7 +2466,6 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
     delete:
@@ -2563,7 +2499,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
   /v1/hunts/{hunt}/preview:
@@ -2574,7 +2509,7 @@ paths:
       description: |
         Judges a whole game from its beginning, in an engine that exists only for this request. To play on, send the
         same request again with one more action. The hunt need not exist, and its players and prizes are neither read
-        nor changed. Any node responds, at any level.
+        nor changed. Any node responds.
 
         The rules are those of a published hunt, with these differences:
 
@@ -2661,7 +2596,6 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
     delete:
@@ -2693,7 +2627,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
   /v1/hunts/{hunt}/pause:
@@ -2704,7 +2637,7 @@ paths:
       description: |
         Further actions return `not_open` with `why: paused` and do not consume a `seq`. Earlier results stand, and
         epochs, leaderboards and awards continue. Ranges in `missing_ranges` have no leader and apply the pause once
-        they have one. Pausing a paused hunt keeps the original start of the pause. From level 14, a pause holds nothing
+        they have one. Pausing a paused hunt keeps the original start of the pause. A pause holds nothing
         in a range where the hunt had ended before it arrived, and lapses if that is so in all ranges. The optional body
         is recorded in the Raft log.
       security: [{ organiser: [] }, { admin: [] }, {}]
@@ -2744,7 +2677,6 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
     delete:
@@ -2762,9 +2694,8 @@ paths:
           description: |
             Postpone all of the hunt's times by the length of the pause: `opens_at`, `closes_at`, `frozen_at`, treasures'
             windows, and the time at which their points start to decay. Publishing the old file again reverts this. A
-            `frozen_at` that had passed when the pause began stays; below level 7, such a request is rejected with 501.
-            From level 12, a pause that began during a started hunt's `late_ms` only lengthens that, and one after the
-            end changes nothing.
+            `frozen_at` that had passed when the pause began stays. A pause that began during a started hunt's
+            `late_ms` only lengthens that, and one after the end changes nothing.
           schema: { type: boolean, default: false }
       responses:
         "200":
@@ -2794,7 +2725,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesUnavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
   /v1/hunts/{hunt}/desk:
@@ -2804,7 +2734,7 @@ paths:
       summary: Issue a token for a prize desk
       description: |
         The desk's link is `/admin#hunt=HUNT&d=TOKEN`. Nothing is stored, so earlier tokens stay valid. A token ends when
-        it expires, with `DELETE`, when the hunt is run again, or when its organiser token changes. Requires level 13.
+        it expires, with `DELETE`, when the hunt is run again, or when its organiser token changes.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -2837,7 +2767,6 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
     delete:
@@ -2846,7 +2775,7 @@ paths:
       summary: End all of a hunt's desk tokens
       description: |
         They then get 401, normally within a second at every node. Only a restore or a recovery can revive them. A retry
-        also ends tokens that were issued in between. Requires level 14.
+        also ends tokens that were issued in between.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -2872,7 +2801,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
   /v1/hunts/{hunt}/organiser:
@@ -2905,7 +2833,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
     put:
       operationId: putOrganiser
@@ -2953,7 +2880,6 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
     delete:
@@ -2986,7 +2912,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
   /v1/usage:
@@ -2996,7 +2921,6 @@ paths:
       summary: Get what each hunt uses
       description: |
         The figures are cluster-wide. The node waits up to three seconds for the ranges, and then reports what it has.
-        Below level 12, all ranges are missing.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/accept_encoding" }
@@ -3114,8 +3038,7 @@ paths:
       description: |
         Changes the settings that the body names, all or none. It is idempotent. `players_max` and `replicas` can only
         be raised, the latter to an odd number up to that of the members. A new `preferred_zone` must be the zone of a
-        member, and a fixed setting is accepted only with its current value (otherwise 422). Requires level 9, and 14 to
-        raise `replicas`.
+        member, and a fixed setting is accepted only with its current value (otherwise 422).
       security: [{ admin: [] }, {}]
       requestBody:
         required: true
@@ -3141,7 +3064,6 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
   /v1/cluster/level:
@@ -3175,9 +3097,8 @@ paths:
       summary: Raise the feature level without waiting
       description: |
         Ends any hold and raises the level as soon as all members support the next one, regardless of recent restarts.
-        It continues to the highest level that all members support. Members named in `without` are ignored: use it for
-        nodes that are down and will not return. If one does return, the cluster ignores it; it must join as a new
-        member, with an empty data directory. Takes no body.
+        Members named in `without` are ignored: use it for nodes that are down and will not return. If one does return,
+        the cluster ignores it; it must join as a new member, with an empty data directory. Takes no body.
       security: [{ admin: [] }, {}]
       parameters:
         - name: without
@@ -3324,12 +3245,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501":
-          description: The cluster's level is below 3, which moving replicas requires (`not_supported`).
-          headers:
-            Vary: { $ref: "#/components/headers/vary_origin" }
-          content:
-            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
     delete:
@@ -3363,12 +3278,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501":
-          description: The cluster's level is below 3, which moving replicas requires (`not_supported`).
-          headers:
-            Vary: { $ref: "#/components/headers/vary_origin" }
-          content:
-            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
   /v1/cluster/nodes/{name}:
@@ -3413,12 +3322,6 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501":
-          description: The cluster's level is below 3, which moving replicas requires (`not_supported`).
-          headers:
-            Vary: { $ref: "#/components/headers/vary_origin" }
-          content:
-            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
   /v1/backup:
@@ -3490,12 +3393,6 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
-        "501":
-          description: The cluster's level is below 3, which recording backups requires (`not_supported`).
-          headers:
-            Vary: { $ref: "#/components/headers/vary_origin" }
-          content:
-            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
   /v1/backup/{group}:
@@ -3757,7 +3654,7 @@ components:
     CorrectionsFull:
       description: |
         The player's range, or the hunt's organiser, has no capacity for more corrections (`full`). A retry does not
-        help. From level 12, a ban always fits.
+        help. A ban always fits.
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/CorrectionProblem" } }
@@ -3852,7 +3749,7 @@ components:
     RangesUnavailable:
       description: |
         The change needs the ranges in `missing_ranges`, which are unavailable, so nothing has changed
-        (`ranges_unavailable`). From level 12 on, only publishing without `allow_missing` needs them. The codes of
+        (`ranges_unavailable`). Only publishing without `allow_missing` needs them. The codes of
         `Unavailable` can also occur.
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
@@ -4032,9 +3929,9 @@ components:
       properties:
         why:
           description: |
-            For `too_many_changes`, the allowance: of changes to the hunt, of bytes of definitions and pictures, of
-            versions that wait for their epoch (below level 12), or of writes to players.
-          enum: [changes, bytes, versions, players]
+            For `too_many_changes`, the allowance: of changes to the hunt, of bytes of definitions and pictures, or of
+            writes to players.
+          enum: [changes, bytes, players]
       unevaluatedProperties: false
     NotReadyProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
@@ -4053,7 +3950,7 @@ components:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
       properties:
         version: { type: integer, minimum: 1 }
-        active_from_epoch: { $ref: "#/components/schemas/Quoted", description: With `version`. Releases before 0.5.0 omit it. }
+        active_from_epoch: { $ref: "#/components/schemas/Quoted", description: With `version`. }
         missing_ranges: { $ref: "#/components/schemas/LateRanges" }
       unevaluatedProperties: false
     NameProblem:
@@ -4127,10 +4024,10 @@ components:
           description: |
             The answer as the player typed it, of at most 200 bytes, instead of `code`. It is compared as the
             treasure's `match` says. For a treasure with `choices`, send one of them unchanged. A claim with an answer
-            may omit the position. Needs level 10.
-        photo: { type: [string, "null"], description: "The ticket from the upload of a photo. The claim may omit the position. A preview takes any text. Needs level 13." }
-        tip: { type: [integer, "null"], minimum: 0, maximum: 3, description: "Asks for this tip, from 1, whose text then appears on the player's page. The claim has no position. Needs level 12." }
-        skip: { type: [boolean, "null"], description: "Gives the treasure up, for no points. The claim has no position. Needs level 12." }
+            may omit the position.
+        photo: { type: [string, "null"], description: "The ticket from the upload of a photo. The claim may omit the position. A preview takes any text." }
+        tip: { type: [integer, "null"], minimum: 0, maximum: 3, description: "Asks for this tip, from 1, whose text then appears on the player's page. The claim has no position." }
+        skip: { type: [boolean, "null"], description: "Gives the treasure up, for no points. The claim has no position." }
         time_ms: { $ref: "#/components/schemas/ClientTime" }
       # A treasure has exactly one of answer, photo, tip and skip. Any other claim has none of them.
       if: { required: [treasure], properties: { treasure: { type: string, minLength: 1 } } }
@@ -4304,8 +4201,8 @@ components:
           $ref: "#/components/schemas/Quoted"
           description: |
             With `stale` and `conflict`: use this plus 1 for the next action. It is the player's highest `seq` so far,
-            or 0 if there is none. It can be absent during an upgrade, under overload or after a lost message between
-            nodes; read it from the player's page then. From level 2 on, a player cannot run out of numbers: within
+            or 0 if there is none. It can be absent under overload or after a lost message between
+            nodes; read it from the player's page then. A player cannot run out of numbers: within
             65536 of the maximum, this falls back to 4293918719 (the maximum minus 2^20), and the numbers above it are
             reused. One that still has a receipt returns `conflict`.
         first: { $ref: "#/components/schemas/Stored", description: "With `conflict`: the earlier action that used this `seq`." }
@@ -4445,7 +4342,7 @@ components:
         token: { type: [string, "null"], description: "In place of `key` and `code`: the player's last token of an earlier run." }
         key: { type: [string, "null"], description: "A random secret: anyone who guesses it can act as the player.", pattern: "^[A-Za-z0-9_-]{22,64}$" }
         name: { type: [string, "null"], description: Follows the same rules as `name` in `NameRequest`., maxLength: 40 }
-        division: { type: [string, "null"], pattern: "^[a-z0-9-]{0,63}$", description: "The id of one of the hunt's `divisions`. Empty for none. Requires level 14." }
+        division: { type: [string, "null"], pattern: "^[a-z0-9-]{0,63}$", description: "The id of one of the hunt's `divisions`. Empty for none." }
         code: { type: [string, "null"], description: "The hunt's join code, which only the administrator or the organiser may omit. With their tokens, `null` therefore admits anyone. It is compared like a `TreasureCode`, so an empty one is wrong." }
     Joined:
       type: object
@@ -4510,7 +4407,7 @@ components:
       additionalProperties: false
       required: [player, token]
       properties:
-        code: { type: string, pattern: "^[0-9A-HJKMNP-TV-Z]{4}(-[0-9A-HJKMNP-TV-Z]{4}){2}$", description: "The team code, which `POST /v1/enter` exchanges for this token. From level 13, while the hunt has at most 1000 players." }
+        code: { type: string, pattern: "^[0-9A-HJKMNP-TV-Z]{4}(-[0-9A-HJKMNP-TV-Z]{4}){2}$", description: "The team code, which `POST /v1/enter` exchanges for this token. Present while the hunt has at most 1000 players." }
         player: { $ref: "#/components/schemas/Player16" }
         token: { $ref: "#/components/schemas/PlayerToken" }
     Player:
@@ -4676,17 +4573,17 @@ components:
       additionalProperties: false
       properties:
         reason: { type: [string, "null"], description: At most 200 bytes of UTF-8., maxLength: 200 }
-        show_reason: { type: [boolean, "null"], default: false, description: "Show `reason` to the player, in their `decisions`. Requires level 14. A repeated request changes neither the reason nor this." }
+        show_reason: { type: [boolean, "null"], default: false, description: "Show `reason` to the player, in their `decisions`. A repeated request changes neither the reason nor this." }
         by: { type: [string, "null"], description: Who makes the correction., maxLength: 40 }
     Grant:
       type: object
       additionalProperties: false
       properties:
         skip: { type: [boolean, "null"], default: false, description: "Count the treasure as skipped, for no points." }
-        award: { type: [boolean, "null"], default: false, description: "Give a free unit of a treasure with a `supply`. Requires level 14." }
+        award: { type: [boolean, "null"], default: false, description: "Give a free unit of a treasure with a `supply`." }
         as_of: { type: [string, "null"], pattern: "^[0-9]+$", description: "The `hlc` of the player's lost or sold-out claim in `finders`, or of their entry in `wrong-answers`." }
         reason: { type: [string, "null"], description: At most 200 bytes of UTF-8., maxLength: 200 }
-        show_reason: { type: [boolean, "null"], default: false, description: "Show `reason` to the player, in their `decisions`. Requires level 14. A repeated request changes neither the reason nor this." }
+        show_reason: { type: [boolean, "null"], default: false, description: "Show `reason` to the player, in their `decisions`. A repeated request changes neither the reason nor this." }
         by: { type: [string, "null"], description: Who makes the correction., maxLength: 40 }
     Reason:
       description: The reason for a correction, and its author.
@@ -4720,7 +4617,7 @@ components:
       properties:
         points: { type: integer, minimum: -1000000, maximum: 1000000 }
         reason: { type: [string, "null"], description: At most 200 bytes of UTF-8., maxLength: 200 }
-        show_reason: { type: [boolean, "null"], default: false, description: "Show `reason` to the player, in their `decisions`. Requires level 14. A repeated request changes neither the reason nor this." }
+        show_reason: { type: [boolean, "null"], default: false, description: "Show `reason` to the player, in their `decisions`. A repeated request changes neither the reason nor this." }
         by: { type: [string, "null"], description: Who makes the correction., maxLength: 40 }
     Ban:
       type: object
@@ -4771,7 +4668,7 @@ components:
         reason: { type: string, description: Absent if no reason was given., minLength: 1, maxLength: 200 }
         show_reason: { const: true, description: The reason was sent with `show_reason`. }
         by: { type: string, description: "Who made the correction, in their own words.", minLength: 1, maxLength: 40 }
-        role: { enum: [administrator, organiser], description: Whose token made it. Absent if it was made below level 12. }
+        role: { enum: [administrator, organiser], description: Whose token made it. Old corrections may lack it. }
         range: { $ref: "#/components/schemas/Count" }
         hlc: { $ref: "#/components/schemas/Quoted" }
         log_index: { $ref: "#/components/schemas/Quoted" }
@@ -4853,7 +4750,7 @@ components:
         farewell: { description: "At most 2000 bytes.", type: string, maxLength: 2000 }
         teams: { description: "Pages say \"team\" instead of \"player\".", type: boolean, default: false }
         emblems: { description: "The picture beside each name: an animal, or the name's initials.", enum: [animals, initials], default: animals }
-        privacy: { description: "The organiser's privacy notice. Requires level 13.", $ref: "#/components/schemas/WebLink" }
+        privacy: { description: "The organiser's privacy notice.", $ref: "#/components/schemas/WebLink" }
     Map:
       description: "The players' map. `picture` requires `bounds`, and `tiles` a `geo` hunt."
       type: object
@@ -4886,7 +4783,7 @@ components:
       properties:
         text: { description: "At most 500 bytes.", type: string, minLength: 1, maxLength: 500 }
         cost: { description: "Lowers the treasure's value to that player. At most the treasure's `points`.", type: integer, minimum: 0, maximum: 1000000, default: 0 }
-        delay_ms: { description: "It can be asked for only this long after `window.from`, which it requires. Requires level 14.", type: integer, minimum: 0, maximum: 604800000, default: 0 }
+        delay_ms: { description: "It can be asked for only this long after `window.from`, which it requires.", type: integer, minimum: 0, maximum: 604800000, default: 0 }
     # End of generated lines.
     Step: { type: integer, minimum: 1, maximum: 65, description: "The position in the player's route; `route.last` follows the stations. Absent outside the route." }
     Solutions:
@@ -4976,7 +4873,7 @@ components:
       properties:
         rank: { type: integer, minimum: 1 }
         player: { $ref: "#/components/schemas/Player16" }
-        name: { $ref: "#/components/schemas/PlayerName", description: "The name at the end of the epoch. Around a player, from level 8, the current name." }
+        name: { $ref: "#/components/schemas/PlayerName", description: "The name at the end of the epoch. Around a player, the current name." }
         score: { $ref: "#/components/schemas/Score" }
         hlc: { $ref: "#/components/schemas/Quoted", description: The timestamp of the player's last claim that earned points. Absent if `elapsed_ms` breaks ties instead. }
         elapsed_ms: { $ref: "#/components/schemas/Elapsed" }
@@ -5083,7 +4980,7 @@ components:
           items:
             type: object
             additionalProperties: false
-            required: [player, score, rank, found, won, joined_ms]
+            required: [player, score, rank, found, won, joined_ms, misses, wrong_codes]
             properties:
               player: { $ref: "#/components/schemas/Player16" }
               name: { $ref: "#/components/schemas/PlayerName" }
@@ -5095,12 +4992,12 @@ components:
               found: { $ref: "#/components/schemas/Treasures" }
               won: { $ref: "#/components/schemas/Treasures" }
               banned: { const: true, description: "The player was banned after this leaderboard, and is on no later one." }
-              erased: { const: true, description: "The player was erased, and `player` is the replacement ID. Reported from level 12." }
-              own_name: { const: true, description: "The player chose `name`, by joining with the code or with their own token. Recorded from level 12." }
+              erased: { const: true, description: "The player was erased, and `player` is the replacement ID." }
+              own_name: { const: true, description: "The player chose `name`, by joining with the code or with their own token." }
               joined_ms: { $ref: "#/components/schemas/Count", description: "When the player joined, first acted or was first named." }
-              misses: { $ref: "#/components/schemas/Count", description: "Claims without a code whose outcome was `nothing`, until now. Counted from level 7." }
+              misses: { $ref: "#/components/schemas/Count", description: "Claims without a code whose outcome was `nothing`, until now." }
               wrong_codes: { $ref: "#/components/schemas/Count", description: The same for claims with a code or an answer. }
-              seen_ms: { $ref: "#/components/schemas/Count", description: "When the player's own token last read their state, rounded down to a second. Only the range's leader remembers it, so it can fall back or disappear when that changes: keep the highest value. Reported from level 13." }
+              seen_ms: { $ref: "#/components/schemas/Count", description: "When the player's own token last read their state, rounded down to a second. Only the range's leader remembers it, so it can fall back or disappear when that changes: keep the highest value." }
         next_cursor: { type: string, minLength: 1 }
     Finders:
       description: A page of the claims on one treasure.
@@ -5126,8 +5023,8 @@ components:
               outcome: { enum: [found, pending, won, lost, sold_out], description: "`sold_out` only with that parameter. Only such a claim lacks `seq`, `points` and `log_index`." }
               how: { $ref: "#/components/schemas/How" }
               voided: { const: true, description: "An organiser has voided the claim, so it earns no points." }
-              banned: { const: true, description: The player is banned. From level 13. }
-              erased: { const: true, description: The player has been erased. From level 13. }
+              banned: { const: true, description: The player is banned. }
+              erased: { const: true, description: The player has been erased. }
               as_of: { $ref: "#/components/schemas/Quoted", description: "An organiser has granted it, for the player's attempt with this `hlc`." }
               points: { type: integer, description: "The points that the claim earns or, if pending, would earn.", minimum: 0, maximum: 1000000 }
               time_ms: { $ref: "#/components/schemas/Count", description: "The time of `hlc`, not of the player's clock." }
@@ -5141,7 +5038,7 @@ components:
       required: [version, wrong_answers]
       properties:
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
-        full: { const: true, description: "A range has no space for more of the answers that only `keep_answers` stores, so the list may be incomplete. Requires level 13." }
+        full: { const: true, description: "A range has no space for more of the answers that only `keep_answers` stores, so the list may be incomplete." }
         version: { type: integer, minimum: 0, description: "The hunt's newest published version, which decides `right`; 0 if it has none." }
         wrong_answers:
           type: array
@@ -5314,17 +5211,17 @@ components:
         title: { description: "The name that pages show. At most 200 bytes.", type: string, maxLength: 200 }
         plane: { description: "`flat`: integers in your own map's units. `geo`: degrees and metres.", enum: [flat, geo] }
         opens_at: { description: "The hunt is open from this time (inclusive), or else from the start.", $ref: "#/components/schemas/Moment" }
-        lobby: { description: "Players can join, and wait until a version without this key starts the hunt. Not with `opens_at`. Requires level 12.", type: boolean, default: false }
+        lobby: { description: "Players can join, and wait until a version without this key starts the hunt. Not with `opens_at`.", type: boolean, default: false }
         closes_at: { description: "The hunt is open until this time (exclusive), which must be after `opens_at`.", $ref: "#/components/schemas/Moment" }
-        late_ms: { description: "How long after `closes_at`, which it requires, a claim with an earlier `time_ms` still counts. Requires level 10.", type: integer, minimum: 1, maximum: 86400000 }
-        frozen_at: { description: "From then on, only organisers see new boards. Requires level 3.", $ref: "#/components/schemas/Moment" }
-        ties: { description: "How equal scores rank in the top 1000. `first`: whoever reached the score first ranks higher. `shared`: they share a rank, as they always do further down.", enum: [first, shared], default: first }
+        late_ms: { description: "How long after `closes_at`, which it requires, a claim with an earlier `time_ms` still counts.", type: integer, minimum: 1, maximum: 86400000 }
+        frozen_at: { description: "From then on, only organisers see new boards.", $ref: "#/components/schemas/Moment" }
+        ties: { description: "How equal scores rank. `first`: in the top 1000, whoever reached the score first ranks higher. All other players follow, and among them equal scores share a rank. `shared`: they always share a rank.", enum: [first, shared], default: first }
         claim_ttl_ms: { description: "An action whose `time_ms` is older is `expired`. 0 disables the check.", type: integer, minimum: 0, maximum: 86400000, default: 0 }
         clock_tolerance_ms: { description: "An action whose `time_ms` is further ahead is `clock_skew`. 0 disables the check.", type: integer, minimum: 0, maximum: 86400000, default: 0 }
         max_speed: { description: "The speed limit between two finds, in units or metres per second. A faster claim is `too_fast`. 0 disables the check.", type: integer, minimum: 0, maximum: 1000000, default: 0 }
-        listed: { description: "`false` keeps the hunt off the start page and out of lists, except for the administrator and back ends. Anyone who knows its id can still see its board, so give the id a random suffix. An organiser cannot list an unlisted hunt: it stays `false`, and the response has a note. Requires level 8.", type: boolean, default: true }
-        max_speed_misses: { description: "Applies `max_speed`, which it requires, between any two claims with a position, also those that find nothing. Requires level 7.", type: boolean, default: false }
-        timing: { description: "The clock for `timer`, `max_speed` and `rate`. `player` uses each claim's `time_ms`, so that claims which an offline phone sends in one batch are judged as if they had arrived when they were made. It requires `claim_ttl_ms`, which bounds how far a player who lies about the time can exceed the limits. Requires level 2.", enum: [server, player], default: server }
+        listed: { description: "`false` keeps the hunt off the start page and out of lists, except for the administrator and back ends. Anyone who knows its id can still see its board, so give the id a random suffix. An organiser cannot list an unlisted hunt: it stays `false`, and the response has a note.", type: boolean, default: true }
+        max_speed_misses: { description: "Applies `max_speed`, which it requires, between any two claims with a position, also those that find nothing.", type: boolean, default: false }
+        timing: { description: "The clock for `timer`, `max_speed` and `rate`. `player` uses each claim's `time_ms`, so that claims which an offline phone sends in one batch are judged as if they had arrived when they were made. It requires `claim_ttl_ms`, which bounds how far a player who lies about the time can exceed the limits.", enum: [server, player], default: server }
         rate:
           description: "Each player may make `claims` actions per `per_ms`. More are `rate_limited`."
           type: object
@@ -5334,19 +5231,19 @@ components:
             claims: { type: integer, minimum: 1, maximum: 1000000 }
             per_ms: { type: integer, minimum: 1, maximum: 3600000 }
         join:
-          description: "Lets players join by themselves, without a back end. Nobody can act as such a player without the player's token. Requires level 4."
+          description: "Lets players join by themselves, without a back end. Nobody can act as such a player without the player's token."
           type: object
           additionalProperties: false
           required: [code]
           properties:
             code: { description: "The join code to give to participants.", $ref: "#/components/schemas/TreasureCode" }
             max: { description: "The maximum number of players who can join.", type: integer, minimum: 1, maximum: 100000000 }
-            reuse: { description: "Banned and erased players do not count towards `max`. Requires level 7.", type: boolean, default: false }
-            closed: { description: "No new player can join. Tokens stay valid and required. Requires level 7.", type: boolean, default: false }
-            open: { description: "Makes the code public, so that anyone can join. It requires `max`. Requires level 12.", type: boolean, default: false }
-            rename: { description: "`false` lets only the organiser change names. Requires level 10.", type: boolean, default: true }
+            reuse: { description: "Banned and erased players do not count towards `max`.", type: boolean, default: false }
+            closed: { description: "No new player can join. Tokens stay valid and required.", type: boolean, default: false }
+            open: { description: "Makes the code public, so that anyone can join. It requires `max`.", type: boolean, default: false }
+            rename: { description: "`false` lets only the organiser change names.", type: boolean, default: true }
         timer:
-          description: "Gives each player their own clock. Of equal scores, the shorter time ranks higher. It requires `join`. Requires level 14."
+          description: "Gives each player their own clock. Of equal scores, the shorter time ranks higher. It requires `join`."
           type: object
           additionalProperties: false
           required: [finish]
@@ -5356,17 +5253,17 @@ components:
             limit_ms: { description: "The time that costs nothing. It requires `penalty`.", type: integer, minimum: 1000, maximum: 2592000000 }
             penalty: { description: "What each started minute beyond `limit_ms` takes from the finish's points.", type: integer, minimum: 1, maximum: 1000000 }
             cutoff_ms: { description: "The longest time allowed, at least `limit_ms`. Later claims are `ended`.", type: integer, minimum: 1000, maximum: 2592000000 }
-        divisions: { description: "Groups of players, each with its own ranking. It requires `join`. Requires level 14.", type: array, minItems: 2, maxItems: 16, items: { $ref: "#/components/schemas/Division" } }
-        public: { description: "What is public besides boards and awards. `finds`: who found which treasure, and for how many points. Requires level 4.", type: array, items: { enum: [finds] } }
-        keep_answers: { description: "Keeps wrong answers for the organiser, and says so to players. Requires level 12.", type: boolean, default: false }
-        photo_days: { description: "How long photos are kept, instead of 30 days. A change affects later photos only. Requires level 13.", type: integer, minimum: 1, maximum: 365 }
+        divisions: { description: "Groups of players, each with its own ranking. It requires `join`.", type: array, minItems: 2, maxItems: 16, items: { $ref: "#/components/schemas/Division" } }
+        public: { description: "What is public besides boards and awards. `finds`: who found which treasure, and for how many points.", type: array, items: { enum: [finds] } }
+        keep_answers: { description: "Keeps wrong answers for the organiser, and says so to players.", type: boolean, default: false }
+        photo_days: { description: "How long photos are kept, instead of 30 days. A change affects later photos only.", type: integer, minimum: 1, maximum: 365 }
         reactions: { description: "The emoji that players may send each other. U+FE0F is ignored in comparisons.", type: array, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" } }
-        language: { description: "The pages' default language, as a BCP 47 tag such as `fr` or `pt-BR`. At most 35 bytes. Requires level 10.", type: string, minLength: 1, maxLength: 35 }
-        look: { description: "The pages' colour, logo, greetings and privacy notice, all public. Requires level 10.", $ref: "#/components/schemas/Look" }
-        map: { description: "The players' map. `picture` requires `bounds`, and `tiles` a `geo` hunt. Requires level 10.", $ref: "#/components/schemas/Map" }
-        solutions: { description: "Releases the solutions of the run with this `instance`, once its result is final. Requires level 13.", $ref: "#/components/schemas/Instance" }
+        language: { description: "The pages' default language, as a BCP 47 tag such as `fr` or `pt-BR`. At most 35 bytes.", type: string, minLength: 1, maxLength: 35 }
+        look: { description: "The pages' colour, logo, greetings and privacy notice, all public.", $ref: "#/components/schemas/Look" }
+        map: { description: "The players' map. `picture` requires `bounds`, and `tiles` a `geo` hunt.", $ref: "#/components/schemas/Map" }
+        solutions: { description: "Releases the solutions of the run with this `instance`, once its result is final.", $ref: "#/components/schemas/Instance" }
         route:
-          description: "Gives each player their own order of the stations. Requires level 10."
+          description: "Gives each player their own order of the stations."
           type: object
           additionalProperties: false
           required: [order, stations]
@@ -5375,9 +5272,9 @@ components:
             ahead: { description: "How many of a player's next stations are open.", type: integer, minimum: 1, maximum: 64, default: 1 }
             stations: { description: "Treasures and `one_of` groups.", type: array, minItems: 2, maxItems: 64, uniqueItems: true, items: { $ref: "#/components/schemas/Id" } }
             last: { description: "A treasure that opens after all stations.", $ref: "#/components/schemas/Id" }
-            starts: { description: "With `rotate`: the first station, by player ID. From level 12 on, a key may be a hashed ID, and an erased player's becomes one: the UUID of `a11a50000000` and the first 20 hex digits of the SHA-256 of the lower-case player ID.", type: object, maxProperties: 256, propertyNames: { $ref: "#/components/schemas/PlayerId" }, additionalProperties: { $ref: "#/components/schemas/Id" } }
+            starts: { description: "With `rotate`: the first station, by player ID. A key may be a hashed ID, and an erased player's becomes one: the UUID of `a11a50000000` and the first 20 hex digits of the SHA-256 of the lower-case player ID.", type: object, maxProperties: 256, propertyNames: { $ref: "#/components/schemas/PlayerId" }, additionalProperties: { $ref: "#/components/schemas/Id" } }
         treasures: { description: "Each has the treasure keys.", type: array, minItems: 1, maxItems: 1024, items: { $ref: "#/components/schemas/Treasure" } }
-        retired: { description: "The titles of removed treasures, which pages still show among the finds. Requires level 12.", type: array, maxItems: 256, items: { $ref: "#/components/schemas/RetiredTreasure" } }
+        retired: { description: "The titles of removed treasures, which pages still show among the finds.", type: array, maxItems: 256, items: { $ref: "#/components/schemas/RetiredTreasure" } }
       # End of generated lines.
       if: { properties: { plane: { const: flat } } }
       then: { properties: { treasures: { items: { properties: { at: { required: [x, y] } } } } } }
@@ -5424,34 +5321,34 @@ components:
       required: [id, points]
       properties:
         id: { description: "Unique within the hunt. **Visible to players**, and with a `supply` to anyone, so it must not name a hidden place.", $ref: "#/components/schemas/Id" }
-        title: { description: "The name that pages show instead of the id. At most 200 bytes. Requires level 10.", type: string, maxLength: 200 }
-        one_of: { description: "The name of a group of 2 to 16 treasures, of which each player gets one. Requires level 10.", $ref: "#/components/schemas/Id" }
+        title: { description: "The name that pages show instead of the id. At most 200 bytes.", type: string, maxLength: 200 }
+        one_of: { description: "The name of a group of 2 to 16 treasures, of which each player gets one.", $ref: "#/components/schemas/Id" }
         at: { description: "The position, required unless there is a `code`, `answers` or `photo`. Degrees are stored to seven decimal places, about a centimetre.", oneOf: [{ type: object, additionalProperties: false, required: [x, y], properties: { x: { $ref: "#/components/schemas/X" }, y: { $ref: "#/components/schemas/X" } } }, { type: object, additionalProperties: false, required: [lat, lon], properties: { lat: { $ref: "#/components/schemas/Latitude" }, lon: { $ref: "#/components/schemas/Longitude" } } }] }
         radius: { description: "In units or metres, and required with `at`. Outdoors, a phone's position is off by 5 to 30 m.", type: integer, minimum: 1, maximum: 1000000 }
-        code: { description: "A secret that the claim must carry, unique within the hunt. Requires level 4.", $ref: "#/components/schemas/TreasureCode" }
-        question: { description: "Shown with the hint. At most 1000 bytes. Requires level 10.", type: string, maxLength: 1000 }
-        picture: { description: "One of the hunt's files, shown with the hint. Requires level 10.", $ref: "#/components/schemas/DisplayPicture" }
-        alt: { description: "A description of the `picture`, for players who cannot see it. At most 300 bytes. Requires level 13.", type: string, maxLength: 300 }
-        link: { description: "A web page, offered with the hint. Requires level 13.", $ref: "#/components/schemas/WebLink" }
-        scan: { description: "A code that players scan before they see the question. It is not secret, and must differ from the hunt's other codes. It requires `answers`. Not with `supply`. Requires level 13.", $ref: "#/components/schemas/TreasureCode" }
-        area: { description: "A search area, shown with the hint: a circle that must contain the treasure's `at`. Requires level 10.", $ref: "#/components/schemas/Area" }
-        choices: { description: "Makes the question multiple choice. Each of `answers` must be one of them. Not with `match` or `supply`. Requires level 12.", type: array, minItems: 2, maxItems: 6, items: { $ref: "#/components/schemas/Answer" } }
-        answers: { description: "The claim must carry one of these. Not with `code`. Requires level 10.", type: array, minItems: 1, maxItems: 8, items: { $ref: "#/components/schemas/Answer" } }
-        match: { description: "How typed answers are compared. `text`: by their letters and digits only. `auto`: as numbers, symbols or words, whichever the answer is. `typos`: likewise, and forgives one typing error. `exact`: with punctuation and articles. Requires level 12.", enum: [text, auto, typos, exact], default: text }
-        tolerance: { description: "The largest accepted difference from an answer that is a number. It requires `match` to be `auto` or `typos`. Requires level 12.", type: number, minimum: 0, maximum: 1000000000, default: 0 }
-        photo: { description: "The player finds it by sending a photo. It requires `join`. Not with `code`, `answers`, `supply` or `taps`. Requires level 13.", type: boolean, default: false }
-        tries: { description: "After this many different wrong answers, the question is failed, for 0 points. `choices` without `wrong_cost` implies 1. Not with `supply`. With `photo`: the photos that a player may send, instead of 3. Requires level 12.", type: integer, minimum: 1, maximum: 8 }
-        wrong_cost: { description: "Each different wrong answer, up to 8, lowers its value to that player by this much. Requires level 12.", type: integer, minimum: 1, maximum: 1000000 }
+        code: { description: "A secret that the claim must carry, unique within the hunt.", $ref: "#/components/schemas/TreasureCode" }
+        question: { description: "Shown with the hint. At most 1000 bytes.", type: string, maxLength: 1000 }
+        picture: { description: "One of the hunt's files, shown with the hint.", $ref: "#/components/schemas/DisplayPicture" }
+        alt: { description: "A description of the `picture`, for players who cannot see it. At most 300 bytes.", type: string, maxLength: 300 }
+        link: { description: "A web page, offered with the hint.", $ref: "#/components/schemas/WebLink" }
+        scan: { description: "A code that players scan before they see the question. It is not secret, and must differ from the hunt's other codes. It requires `answers`. Not with `supply`.", $ref: "#/components/schemas/TreasureCode" }
+        area: { description: "A search area, shown with the hint: a circle that must contain the treasure's `at`.", $ref: "#/components/schemas/Area" }
+        choices: { description: "Makes the question multiple choice. Each of `answers` must be one of them. Not with `match` or `supply`.", type: array, minItems: 2, maxItems: 6, items: { $ref: "#/components/schemas/Answer" } }
+        answers: { description: "The claim must carry one of these. Not with `code`.", type: array, minItems: 1, maxItems: 8, items: { $ref: "#/components/schemas/Answer" } }
+        match: { description: "How typed answers are compared. `text`: by their letters and digits only. `auto`: as numbers, symbols or words, whichever the answer is. `typos`: likewise, and forgives one typing error. `exact`: with punctuation and articles.", enum: [text, auto, typos, exact], default: text }
+        tolerance: { description: "The largest accepted difference from an answer that is a number. It requires `match` to be `auto` or `typos`.", type: number, minimum: 0, maximum: 1000000000, default: 0 }
+        photo: { description: "The player finds it by sending a photo. It requires `join`. Not with `code`, `answers`, `supply` or `taps`.", type: boolean, default: false }
+        tries: { description: "After this many different wrong answers, the question is failed, for 0 points. `choices` without `wrong_cost` implies 1. Not with `supply`. With `photo`: the photos that a player may send, instead of 3.", type: integer, minimum: 1, maximum: 8 }
+        wrong_cost: { description: "Each different wrong answer, up to 8, lowers its value to that player by this much.", type: integer, minimum: 1, maximum: 1000000 }
         points: { description: "Points for finding it.", type: integer, minimum: 0, maximum: 1000000 }
         hint: { description: "A clue, shown to a player who has everything in its `requires`, once their route reaches it. At most 500 bytes.", type: string, maxLength: 500 }
-        tips: { description: "Further hints, which a player asks for in this order. Requires level 12.", type: array, minItems: 1, maxItems: 3, items: { $ref: "#/components/schemas/TreasureTip" } }
-        skip: { description: "The player may give it up, for 0 points. Not with `supply`. Requires level 12.", type: boolean, default: false }
-        after: { description: "A text that is shown once the player holds the treasure, however they got it. At most 500 bytes. Requires level 12.", type: string, maxLength: 500 }
+        tips: { description: "Further hints, which a player asks for in this order.", type: array, minItems: 1, maxItems: 3, items: { $ref: "#/components/schemas/TreasureTip" } }
+        skip: { description: "The player may give it up, for 0 points. Not with `supply`.", type: boolean, default: false }
+        after: { description: "A text that is shown once the player holds the treasure, however they got it. At most 500 bytes.", type: string, maxLength: 500 }
         shown: { description: "Shows its position with the hint, once the player meets its `unlock`.", type: boolean, default: false }
         supply: { description: "Makes the treasure limited: only this many claims win, the earliest across the cluster.", type: integer, minimum: 1, maximum: 1000000 }
-        voucher: { description: "Each winner gets a code to show at the desk. It requires `supply`, `join`, and an id of at most 55 characters. Requires level 12.", type: boolean, default: false }
+        voucher: { description: "Each winner gets a code to show at the desk. It requires `supply`, `join`, and an id of at most 55 characters.", type: boolean, default: false }
         requires: { description: "Treasures that the player must have first, without cycles.", type: array, maxItems: 64, items: { $ref: "#/components/schemas/Id" } }
-        requires_any: { description: "Any this many of `requires` suffice. Requires level 14.", type: integer, minimum: 1, maximum: 64 }
+        requires_any: { description: "Any this many of `requires` suffice.", type: integer, minimum: 1, maximum: 64 }
         window:
           description: "It can be claimed only from `from` (inclusive) to `to` (exclusive), or without `to` until the hunt closes. Players see these times."
           type: object
@@ -5484,7 +5381,7 @@ components:
             per_ms: { type: integer, minimum: 1, maximum: 604800000 }
             points: { type: integer, minimum: 1, maximum: 1000000 }
             floor: { type: integer, minimum: 0, maximum: 1000000, default: 0 }
-            delay_ms: { description: "Delays the start of the decay. Pauses add to it. Requires level 3.", type: integer, minimum: 0, maximum: 253402300799999, default: 0 }
+            delay_ms: { description: "Delays the start of the decay. Pauses add to it.", type: integer, minimum: 0, maximum: 253402300799999, default: 0 }
       # End of generated lines.
     Answer: { type: string, description: At most 200 bytes., minLength: 1, maxLength: 200 }
     Play:
@@ -5507,7 +5404,7 @@ components:
         line: { type: integer, minimum: 1 }
         field: { type: string, minLength: 1, description: "A key, such as `treasures[3].radius`, or an imported place's name in quotes." }
         detail: { type: string, minLength: 1, description: "In English, for people. Its wording may change." }
-        code: { $ref: "#/components/schemas/FaultCode", description: Absent if a node of 0.3.0 or earlier has answered. }
+        code: { $ref: "#/components/schemas/FaultCode" }
         args: { $ref: "#/components/schemas/FaultArguments" }
     FaultCode:
       description: A stable identifier for programs. Later releases add codes, so show `detail` for one that you do not know.
@@ -5515,38 +5412,38 @@ components:
         [above_header, address, ambiguous_number, answer_dropped, answer_entity, answer_has_unit, answer_not_split,
         answer_split, answer_without_question, answers_and_code, answers_merged, any_above_requires, area_centred,
         area_misses_place, backdated_answers, boolean_answer, cancelled_hunt, choice_count, choice_missing,
-        coarse_position, code_or_answer, code_removed, code_required, colour_unquoted, column_needs_level,
-        columns_missing, comma_in_number, comma_in_text, conflicting_key, control_skipped, corners_missing,
-        corners_reversed, cost_above_points, cut_by_comment, cutoff_below_limit, cycle, damaged, dash_choice, database,
-        date_cell, decays_in_lobby, decimal_comma, divisions_unranked, doubtful_degrees, doubtful_number,
-        duplicate_answer, duplicate_choice, duplicate_code, duplicate_id, duplicate_key, duplicate_reaction,
-        empty_answer, ends_too_early, far_away, file_too_large, floor_above_points, formula_cell, group_changed,
-        group_member, group_size, guessable_prize, hemisphere_column, hemisphere_ignored, hidden_row, hint_dropped,
-        hunt_reopened, hunt_too_large, id_retired, id_reveals_place, inconsistent, invalid_character, invalid_choice,
-        invalid_code, invalid_colour, invalid_cost, invalid_decimal, invalid_degrees, invalid_host, invalid_id,
-        invalid_instance, invalid_language, invalid_last, invalid_link, invalid_mark, invalid_picture, invalid_player,
-        invalid_plus_code, invalid_point, invalid_points, invalid_position, invalid_radius, invalid_reaction,
-        invalid_row, invalid_supply, invalid_time, invalid_tolerance, invalid_tries, join_code_known, join_removed,
-        join_reopened, link_has_login, link_has_space, link_not_https, link_without_position, listed_twice, map_empty,
-        mark_count, match_recommended, missing, missing_value, must_stay_limited, must_stay_unlimited, name_dropped,
-        needs_key, needs_level, needs_position, needs_unpacking, no_answers, no_join_max, no_photo_quota, no_places,
-        no_position, no_privacy_notice, no_rate, no_treasures, not_a_choice, not_boolean, not_for_organisers,
-        not_for_prizes, not_georeferenced, not_list, not_mapping, not_string, number_with_words, number_word,
-        only_lines, only_network_link, open_needs_max, open_prize_without_code, out_of_range, outlier, outside_map,
-        over_quota, password_protected, photo_answer, photo_conflict, photo_needs_rerun, photo_store, picture_cell,
-        picture_ignored, picture_missing, plane_changed, points_changed, position_column, position_from_link,
-        position_ignored, precise_answer, prize_behind_photo, prize_behind_skip, projected, public_without_join,
-        punctuation_ignored, question_without_answers, raised_text, rate_delays_finds, rate_per_player, repeated_choice,
-        repeated_code, reveals_answer, route_changed, route_too_short, row_of_totals, same_position, scan_is_join_code,
-        several_answers, several_files, several_positions, several_right, several_scores, several_sheets, short_code,
-        short_join_code, short_plus_code, short_ttl, speed_delays_finds, spreadsheet, starts_need_rotate,
-        station_blocks_route, stays_unlisted, struck_text, swapped, syntax, team_speed, text_too_long, tiles_need_geo,
-        time_zone_missing, timer_finish_low, timer_treasure, timing_needs_ttl, tip_after_window, title_is_answer,
-        tolerance_needs_match, tolerance_needs_number, too_few_choices, too_few_divisions, too_long, too_many_answers,
-        too_many_hunts, too_many_ids, too_many_items, too_many_places, too_many_tips, unclear_choice, unclear_columns,
-        unclear_heading, unclear_hemisphere, unclear_key, unclear_marks, unclear_order, unclear_radius, unknown_format,
-        unknown_key, unknown_number_format, unknown_treasure, unlock_impossible, unreachable, unused_column,
-        view_centre, voucher_id_too_long, voucher_needs_join, voucher_needs_prize, whole_degrees, window_outside_hours,
+        coarse_position, code_or_answer, code_removed, code_required, colour_unquoted, columns_missing, comma_in_number,
+        comma_in_text, conflicting_key, control_skipped, corners_missing, corners_reversed, cost_above_points,
+        cut_by_comment, cutoff_below_limit, cycle, damaged, dash_choice, database, date_cell, decays_in_lobby,
+        decimal_comma, divisions_unranked, doubtful_degrees, doubtful_number, duplicate_answer, duplicate_choice,
+        duplicate_code, duplicate_id, duplicate_key, duplicate_reaction, empty_answer, ends_too_early, far_away,
+        file_too_large, floor_above_points, formula_cell, group_changed, group_member, group_size, guessable_prize,
+        hemisphere_column, hemisphere_ignored, hidden_row, hint_dropped, hunt_reopened, hunt_too_large, id_retired,
+        id_reveals_place, inconsistent, invalid_character, invalid_choice, invalid_code, invalid_colour, invalid_cost,
+        invalid_decimal, invalid_degrees, invalid_host, invalid_id, invalid_instance, invalid_language, invalid_last,
+        invalid_link, invalid_mark, invalid_picture, invalid_player, invalid_plus_code, invalid_point, invalid_points,
+        invalid_position, invalid_radius, invalid_reaction, invalid_row, invalid_supply, invalid_time,
+        invalid_tolerance, invalid_tries, join_code_known, join_removed, join_reopened, link_has_login, link_has_space,
+        link_not_https, link_without_position, listed_twice, map_empty, mark_count, match_recommended, missing,
+        missing_value, must_stay_limited, must_stay_unlimited, name_dropped, needs_key, needs_level, needs_position,
+        needs_unpacking, no_answers, no_join_max, no_photo_quota, no_places, no_position, no_privacy_notice, no_rate,
+        no_treasures, not_a_choice, not_boolean, not_for_organisers, not_for_prizes, not_georeferenced, not_list,
+        not_mapping, not_string, number_with_words, number_word, only_lines, only_network_link, open_needs_max,
+        open_prize_without_code, out_of_range, outlier, outside_map, over_quota, password_protected, photo_answer,
+        photo_conflict, photo_needs_rerun, photo_store, picture_cell, picture_ignored, picture_missing, plane_changed,
+        points_changed, position_column, position_from_link, position_ignored, precise_answer, prize_behind_photo,
+        prize_behind_skip, projected, public_without_join, punctuation_ignored, question_without_answers, raised_text,
+        rate_delays_finds, rate_per_player, repeated_choice, repeated_code, reveals_answer, route_changed,
+        route_too_short, row_of_totals, same_position, scan_is_join_code, several_answers, several_files,
+        several_positions, several_right, several_scores, several_sheets, short_code, short_join_code, short_plus_code,
+        short_ttl, speed_delays_finds, spreadsheet, starts_need_rotate, station_blocks_route, stays_unlisted,
+        struck_text, swapped, syntax, team_speed, text_too_long, tiles_need_geo, time_zone_missing, timer_finish_low,
+        timer_treasure, timing_needs_ttl, tip_after_window, title_is_answer, tolerance_needs_match,
+        tolerance_needs_number, too_few_choices, too_few_divisions, too_long, too_many_answers, too_many_hunts,
+        too_many_ids, too_many_items, too_many_places, too_many_tips, unclear_choice, unclear_columns, unclear_heading,
+        unclear_hemisphere, unclear_key, unclear_marks, unclear_order, unclear_radius, unknown_format, unknown_key,
+        unknown_number_format, unknown_treasure, unlock_impossible, unreachable, unused_column, view_centre,
+        voucher_id_too_long, voucher_needs_join, voucher_needs_prize, whole_degrees, window_outside_hours,
         workbook_too_large, wrong_encoding, wrong_hunt, x_and_y]
     FaultArguments:
       type: object
@@ -5565,37 +5462,36 @@ components:
         `answer_without_question(more?)`, `answers_merged(column)`, `any_above_requires(count)`, `boolean_answer(got)`,
         `cancelled_hunt(id)`, `choice_count(low, high)`, `choice_missing(first, second)`,
         `coarse_position(metres, count)`, `code_or_answer(letter, column)`, `code_required(source)`,
-        `column_needs_level(column, level)`, `columns_missing(line?, column?)`, `comma_in_number(head, rest)`,
-        `comma_in_text(rest)`, `conflicting_key(key)`, `control_skipped(type)`, `corners_reversed(first, second?)`,
-        `cycle(first?, second?)`, `damaged(reason?)`, `dash_choice(column)`, `date_cell(column)`,
-        `decimal_comma(head?, rest?)`, `divisions_unranked(max)`, `doubtful_degrees(first?, second?)`,
-        `doubtful_number(key, got, value)`, `duplicate_answer(index, key)`, `duplicate_choice(index, bytes)`,
-        `duplicate_code(index, key)`, `duplicate_id(index?)`, `duplicate_key(first_line)`, `duplicate_reaction(index)`,
-        `empty_answer(got?)`, `ends_too_early(key)`, `file_too_large(max?, reason?)`, `formula_cell(column)`,
-        `group_changed(id?)`, `group_member(group?)`, `group_size(low, high, group, count)`,
-        `hemisphere_column(column)`, `hemisphere_ignored(column)`, `hint_dropped(max)`,
-        `hunt_too_large(bytes?, max?, max_kib?, kib?)`, `id_retired(id)`, `id_reveals_place(id, more?)`,
-        `inconsistent(max?)`, `invalid_character(character?)`, `invalid_choice(first, second?)`,
-        `invalid_code(reason?, max?, got?)`, `invalid_cost(high, got)`, `invalid_decimal(max)`,
-        `invalid_degrees(low, high)`, `invalid_id(max)`, `invalid_link(max?)`, `invalid_mark(got, column)`,
-        `invalid_plus_code(got?)`, `invalid_points(low, high, got)`, `invalid_position(got?, axis?)`,
-        `invalid_radius(low, high, got)`, `invalid_reaction(max)`, `invalid_row(count?, max?)`,
-        `invalid_supply(low, high, got)`, `invalid_tolerance(got)`, `invalid_tries(low, high, got)`,
-        `mark_count(max, count)`, `match_recommended(more?)`, `missing_value(got)`, `name_dropped(more?, id)`,
-        `needs_key(key)`, `needs_level(feature, needed, level)`, `no_position(axis?)`, `not_a_choice(got?, key?)`,
-        `number_word(number)`, `out_of_range(low, high)`, `outlier(km)`, `outside_map(more?)`, `over_quota(max)`,
-        `photo_answer(got)`, `photo_store(reason)`, `picture_cell(column)`, `picture_missing(more?)`,
-        `points_changed(before, after)`, `position_column(column)`, `precise_answer(got)`, `prize_behind_photo(id)`,
-        `prize_behind_skip(id)`, `projected(got?, column?)`, `public_without_join(more?)`, `raised_text(column)`,
-        `rate_delays_finds(ttl_ms)`, `repeated_choice(got, bytes)`, `repeated_code(first_line, line, got)`,
-        `route_too_short(min)`, `same_position(first_line)`, `several_answers(got)`, `several_files(count)`,
-        `several_positions(first?, second?)`, `several_right(count)`, `several_scores(first, second)`,
-        `several_sheets(name)`, `short_join_code(min)`, `short_plus_code(got)`, `short_ttl(ttl_ms)`,
-        `speed_delays_finds(ttl_ms)`, `struck_text(column)`, `syntax(reason?)`, `text_too_long(key?, max, got?)`,
-        `timer_finish_low(points)`, `timer_treasure(key)`, `too_few_choices(min)`, `too_few_divisions(min)`,
-        `too_long(bytes, max)`, `too_many_answers(max)`, `too_many_hunts(max, epochs)`, `too_many_ids(count, max)`,
-        `too_many_items(count, max)`, `too_many_places(count, max)`, `too_many_tips(max)`, `unclear_choice(got)`,
-        `unclear_columns(first, second, column)`, `unclear_heading(column)`,
+        `columns_missing(line?, column?)`, `comma_in_number(head, rest)`, `comma_in_text(rest)`, `conflicting_key(key)`,
+        `control_skipped(type)`, `corners_reversed(first, second?)`, `cycle(first?, second?)`, `damaged(reason?)`,
+        `dash_choice(column)`, `date_cell(column)`, `decimal_comma(head?, rest?)`, `divisions_unranked(max)`,
+        `doubtful_degrees(first?, second?)`, `doubtful_number(key, got, value)`, `duplicate_answer(index, key)`,
+        `duplicate_choice(index, bytes)`, `duplicate_code(index, key)`, `duplicate_id(index?)`,
+        `duplicate_key(first_line)`, `duplicate_reaction(index)`, `empty_answer(got?)`, `ends_too_early(key)`,
+        `file_too_large(max?, reason?)`, `formula_cell(column)`, `group_changed(id?)`, `group_member(group?)`,
+        `group_size(low, high, group, count)`, `hemisphere_column(column)`, `hemisphere_ignored(column)`,
+        `hint_dropped(max)`, `hunt_too_large(bytes?, max?, max_kib?, kib?)`, `id_retired(id)`,
+        `id_reveals_place(id, more?)`, `inconsistent(max?)`, `invalid_character(character?)`,
+        `invalid_choice(first, second?)`, `invalid_code(reason?, max?, got?)`, `invalid_cost(high, got)`,
+        `invalid_decimal(max)`, `invalid_degrees(low, high)`, `invalid_id(max)`, `invalid_link(max?)`,
+        `invalid_mark(got, column)`, `invalid_plus_code(got?)`, `invalid_points(low, high, got)`,
+        `invalid_position(got?, axis?)`, `invalid_radius(low, high, got)`, `invalid_reaction(max)`,
+        `invalid_row(count?, max?)`, `invalid_supply(low, high, got)`, `invalid_tolerance(got)`,
+        `invalid_tries(low, high, got)`, `mark_count(max, count)`, `match_recommended(more?)`, `missing_value(got)`,
+        `name_dropped(more?, id)`, `needs_key(key)`, `needs_level(feature, needed, level)`, `no_position(axis?)`,
+        `not_a_choice(got?, key?)`, `number_word(number)`, `out_of_range(low, high)`, `outlier(km)`,
+        `outside_map(more?)`, `over_quota(max)`, `photo_answer(got)`, `photo_store(reason)`, `picture_cell(column)`,
+        `picture_missing(more?)`, `points_changed(before, after)`, `position_column(column)`, `precise_answer(got)`,
+        `prize_behind_photo(id)`, `prize_behind_skip(id)`, `projected(got?, column?)`, `public_without_join(more?)`,
+        `raised_text(column)`, `rate_delays_finds(ttl_ms)`, `repeated_choice(got, bytes)`,
+        `repeated_code(first_line, line, got)`, `route_too_short(min)`, `same_position(first_line)`,
+        `several_answers(got)`, `several_files(count)`, `several_positions(first?, second?)`, `several_right(count)`,
+        `several_scores(first, second)`, `several_sheets(name)`, `short_join_code(min)`, `short_plus_code(got)`,
+        `short_ttl(ttl_ms)`, `speed_delays_finds(ttl_ms)`, `struck_text(column)`, `syntax(reason?)`,
+        `text_too_long(key?, max, got?)`, `timer_finish_low(points)`, `timer_treasure(key)`, `too_few_choices(min)`,
+        `too_few_divisions(min)`, `too_long(bytes, max)`, `too_many_answers(max)`, `too_many_hunts(max, epochs)`,
+        `too_many_ids(count, max)`, `too_many_items(count, max)`, `too_many_places(count, max)`, `too_many_tips(max)`,
+        `unclear_choice(got)`, `unclear_columns(first, second, column)`, `unclear_heading(column)`,
         `unclear_hemisphere(axis?, reason?, got?, column?)`, `unclear_key(got)`, `unclear_marks(column)`,
         `unclear_order(got)`, `unclear_radius(got)`, `unknown_key(key, suggestion?)`, `unknown_number_format(column)`,
         `unknown_treasure(id?)`, `unreachable(more?)`, `unused_column(letter, column)`, `voucher_id_too_long(max)`,
@@ -5629,7 +5525,7 @@ components:
           description: |
             What the organiser should decide before using the treasures: up to 64 filled columns that are not used, and
             the first station of each kind that cannot be played as it stands. Unlike `asks`, they do not stop the
-            import. Release 0.5.0 omits them.
+            import.
           type: array
           items: { $ref: "#/components/schemas/ImportQuestion" }
     ImportQuestion:
@@ -5838,7 +5734,7 @@ components:
       required: [players_max]
       properties:
         players_max: { type: integer, minimum: 1, maximum: 100000000, description: The highest `join.max` that the hunt may have. }
-        photos_mib: { type: [integer, "null"], minimum: 0, maximum: 1048576, description: "The space for the hunt's photos; 1024 by default. With 0, it cannot have photo treasures. Requires level 13." }
+        photos_mib: { type: [integer, "null"], minimum: 0, maximum: 1048576, description: "The space for the hunt's photos; 1024 by default. With 0, it cannot have photo treasures." }
     OrganiserToken:
       type: object
       additionalProperties: false
@@ -5846,7 +5742,7 @@ components:
       properties:
         token: { type: string, pattern: "^o1\\.[A-Za-z0-9_-]{43}$" }
         players_max: { type: integer, minimum: 1, maximum: 100000000 }
-        photos_mib: { type: integer, minimum: 0, maximum: 1048576, description: From level 13 on. }
+        photos_mib: { type: integer, minimum: 0, maximum: 1048576 }
         warning: { type: string, description: Present if the hunts of all organisers together may outgrow the cluster. }
         players_max_needed: { type: integer, minimum: 1, description: "With `warning`: the cluster's `players_max` that would be enough, which is 16 times the sum of all quotas." }
     OrganiserRevoked:
@@ -5906,7 +5802,6 @@ components:
       description: |
         The ranges that have not confirmed the change, or that judged claims by an earlier version after its epoch had
         begun. If there are none, it applies to all players from that epoch. A repeated request lists only the former.
-        Releases before 0.4.0 omit the list.
       type: array
       items: { $ref: "#/components/schemas/Count" }
     Defined:
@@ -6069,7 +5964,7 @@ components:
           items:
             allOf: [{ $ref: "#/components/schemas/HuntEntry" }]
             properties:
-              join_full: { const: true, description: "All places of `join.max` are taken. Reported from level 12." }
+              join_full: { const: true, description: "All places of `join.max` are taken." }
             unevaluatedProperties: false
     Usage:
       type: object
@@ -6078,7 +5973,7 @@ components:
       properties:
         hunts: { type: array, maxItems: 64, items: { $ref: "#/components/schemas/HuntUsage" } }
         limits:
-          description: The limits that all hunts share. Releases up to 0.5.0 omit it.
+          description: The limits that all hunts share.
           type: object
           additionalProperties: false
           required: [hunts, picture_bytes, organiser_picture_bytes]
@@ -6107,9 +6002,9 @@ components:
         players: { $ref: "#/components/schemas/Count", description: Includes banned and erased players. }
         finds: { $ref: "#/components/schemas/Count", description: "Includes pending, lost and voided claims." }
         corrections: { $ref: "#/components/schemas/Count", description: Each 64 bytes of their texts count as one more. }
-        attempts: { $ref: "#/components/schemas/Count", description: Tips taken and wrong answers stored. Requires level 13. }
+        attempts: { $ref: "#/components/schemas/Count", description: Tips taken and wrong answers stored. }
         attempts_max: { $ref: "#/components/schemas/Count", description: "The sum of the ranges' limits on `attempts`: 4096 in each, and 128 for each of the hunt's players there." }
-        photos: { $ref: "#/components/schemas/Count", description: The photos that are kept. Requires level 13. }
+        photos: { $ref: "#/components/schemas/Count", description: The photos that are kept. }
         photo_bytes: { $ref: "#/components/schemas/Count" }
         photos_removed: { $ref: "#/components/schemas/Count", description: "Those that were rejected, erased or have expired." }
         pictures: { $ref: "#/components/schemas/Count" }
@@ -6154,14 +6049,14 @@ components:
           $ref: "#/components/schemas/Quoted"
           description: |
             The epoch in which this run of the hunt began. It rises when the hunt is run again, or deleted and created
-            again. Absent below level 4.
+            again.
         instance:
           type: string
           minLength: 1
           description: |
             An opaque id of this creation of the hunt. It never changes, not even in a restore or a recovery. It differs
-            once the hunt is run again, or deleted and created again, and on another cluster. Absent if the hunt was
-            created below level 8, and while the node is not sure that it is up to date.
+            once the hunt is run again, or deleted and created again, and on another cluster. Absent in some
+            old hunts, and while the node is not sure that it is up to date.
       unevaluatedProperties: false
     Tiles:
       type: object
@@ -6439,7 +6334,7 @@ components:
         leads: { $ref: "#/components/schemas/Count", description: The number of ranges that it leads. }
         replicas: { $ref: "#/components/schemas/Count", description: The number of ranges of which it holds a replica. }
         actions_per_s: { $ref: "#/components/schemas/Count", description: "The claims and reactions that it judged as a leader in the last second, as of its latest gossip. 0 unless it is alive." }
-        version: { type: string, minLength: 1, description: The version of its program. Absent for other nodes that run release 0.3.0 or earlier. }
+        version: { type: string, minLength: 1, description: The version of its program. Absent until this node has heard it. }
         clock_offset_us:
           type: integer
           description: |

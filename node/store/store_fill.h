@@ -8,8 +8,9 @@
  * which sectors a write never reached. Zeros would be ambiguous, because damaged disks return them
  * too (store_recovery.c).
  *
- * Releases below level 5 mistake the fill for corruption, so it is used only in directories they
- * cannot open. RocksDB truncates unused fill when it closes a log; after a crash, recovery does. */
+ * It is used only once the directory is marked with LEVEL_WAL_PREALLOCATION, so that a node which
+ * refuses to migrate leaves a log that its earlier release can read. RocksDB truncates unused fill
+ * when it closes a log; after a crash, recovery does. */
 #ifndef CAIRN_NODE_STORE_STORE_FILL_H
 #define CAIRN_NODE_STORE_STORE_FILL_H
 

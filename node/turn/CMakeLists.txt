@@ -6,7 +6,6 @@ cairn_sources(cairn_node
     identity.c
     inbox.c
     metrics.c
-    migration.c
     node.c
     node_alarms.c
     node_open.c

@@ -94,8 +94,9 @@ static void add_groups(char text[ALARM_BYTES], const struct stall *stall)
         alarm_add(text, "%sthe system group", stall->range_count > 0 ? " and " : "");
 }
 
-void alarm_add_nodes(char text[ALARM_BYTES], const struct cluster *cluster, const uint64_t *nodes,
-                     uint32_t count, const char *last)
+/* Appends "n1, n2 or n3", where `last` is " or ". */
+static void alarm_add_nodes(char text[ALARM_BYTES], const struct cluster *cluster,
+                            const uint64_t *nodes, uint32_t count, const char *last)
 {
     for (uint32_t i = 0; i < count; i++) {
         const char *name = cluster_node_name(cluster, nodes[i]);

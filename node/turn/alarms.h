@@ -61,10 +61,6 @@ const char *alarm_cause(enum alarm_kind kind);
 /* Appends to `text`. A truncated text ends in "...". */
 PRINTF_LIKE(2, 3) void alarm_add(char text[ALARM_BYTES], const char *format, ...);
 
-/* Appends "n1, n2 or n3", where `last` is " or ". */
-void alarm_add_nodes(char text[ALARM_BYTES], const struct cluster *cluster, const uint64_t *nodes,
-                     uint32_t count, const char *last);
-
 /* Like cluster_health(), except that a deliberate single node wants only one copy: it is the only
  * member, and its configuration expects no peers. */
 struct config;

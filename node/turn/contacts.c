@@ -7,8 +7,7 @@
 #include "cluster/base/check.h"
 
 /* Contacts are stored in pages named "contacts", "contacts.1", "contacts.2", ..., up to one that is
- * empty or missing. Programs before level 6 read and write only the first page, and reject one with
- * more than PAGE_CONTACTS entries. */
+ * empty or missing. */
 #define META_NAME       "contacts"
 #define PAGE_CONTACTS   16
 #define PAGE_NAME_BYTES 24
@@ -61,7 +60,7 @@ static enum status load_page(struct contacts *contacts, struct store *store, uin
         struct contact contact;
         if (!take_contact(&reader, &contact))
             return STATUS_CORRUPT;
-        /* After a downgrade the first page is newer than the others, and may repeat their nodes. */
+        /* Old directories may have a node on several pages, of which the first is the newest. */
         if (contacts->count < CONTACTS_REMEMBERED &&
             find(contacts, contact.node) == contacts->count)
             contacts->list[contacts->count++] = contact;

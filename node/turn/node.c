@@ -6,7 +6,6 @@
 #include "cluster/base/check.h"
 #include "node/base/loop.h"
 #include "node/base/vitals.h"
-#include "node/turn/migration.h"
 #include "node/turn/node_parts.h"
 
 /* Request slots in addition to one per connection. */
@@ -273,7 +272,7 @@ void node_close(struct node *node)
 
 static bool accepts_requests(struct node *node)
 {
-    return turn_ready(node) && migration_ruled_out(node->cluster);
+    return turn_ready(node) && node_may_serve(node);
 }
 
 void node_actions(struct node *node, const struct action *actions, uint32_t count,

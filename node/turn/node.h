@@ -5,7 +5,7 @@
  * callback, during the call or later. Pointers passed to a callback are valid only during it, and a
  * callback must not submit another request. A request that is not answered within NODE_REQUEST_MS
  * has an unknown result: actions return `unavailable`, others STATUS_NOT_LEADER. Until
- * migration_ruled_out(), requests fail in the same way at once, and the calls that can report a
+ * node_may_serve(), requests fail in the same way at once, and the calls that can report a
  * busy node do so, except for node_level_command() and QUERY_RANGES.
  *
  * Event-loop thread only. That thread runs the routes, timers, peer I/O and the core, and with
@@ -143,6 +143,13 @@ const struct contacts *node_contacts(const struct node *node);
 struct event_base *node_base(const struct node *node);
 /* Returns the advertised peer address, such as "tcp://127.0.0.1:7901". */
 const char *node_peer_address(const struct node *node);
+
+/* Returns true once the cluster is known not to be migrating. Without the settings that is unknown,
+ * and a request that the core accepted then could still be waiting there during a migration. */
+static inline bool node_may_serve(const struct node *node)
+{
+    return cluster_settings(node_cluster(node)) != NULL && !cluster_migrating(node_cluster(node));
+}
 
 /* The current time as the core would see it; node_monotonic_us() is cheaper. */
 struct now node_now(const struct node *node);

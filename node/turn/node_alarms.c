@@ -9,7 +9,6 @@
 #include "node/base/memory_limit.h"
 #include "node/base/token_set.h"
 #include "node/base/vitals.h"
-#include "node/turn/migration.h"
 #include "node/turn/node_parts.h"
 #include "node/turn/verdict.h"
 
@@ -167,7 +166,7 @@ static void check_cluster(const struct node *node, struct alarms *alarms)
 {
     const bool migrating = cluster_migrating(node->cluster);
     if (migrating)
-        migration_describe(alarms->text[ALARM_MIGRATING], node->cluster);
+        alarm_add(alarms->text[ALARM_MIGRATING], "%s", cluster_migration_reason(node->cluster));
     if (node->running) {
         struct cluster_health health;
         struct broken_links links;

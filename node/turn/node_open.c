@@ -135,7 +135,7 @@ static enum status check_restore(const struct node *node, int *ret_exit_code)
     return STATUS_CONFLICT;
 }
 
-/* An invalid zone is only a warning, because older releases accepted any text. */
+/* An invalid zone is only a warning, because the node works without one. */
 static void set_zone(struct member *self, const char *zone)
 {
     if (zone[0] != '\0' && name_set(&self->zone, zone, strlen(zone)) != STATUS_OK)
@@ -252,8 +252,8 @@ void node_refuse(const struct node *node, uint64_t cluster)
              "cluster.found is set and the data directory is empty, but members of a cluster know "
              "a node at this address: refusing to found a second cluster. If the directory's "
              "volume is not mounted, mount it. If the data is lost, remove cluster.found and name "
-             "a member in cluster.join; below level 3 this node also needs a new node.name. If "
-             "those members are left over from an earlier cluster, stop them",
+             "a member in cluster.join. If those members are left over from an earlier cluster, "
+             "stop them",
              LOG_FIELDS(log_id("cluster", cluster), log_text("data", node->config->node.data),
                         log_text("peer", node->self.peer)));
 }

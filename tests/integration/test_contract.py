@@ -43,10 +43,8 @@ STEPS = [
     steps_actions.receipts_are_kept,
     steps_codes.codes_are_brought,
     steps_codes.protobuf_has_them_too,
-    steps_codes.older_nodes_read_no_codes,
     steps_answers.answers_are_judged,
     steps_answers.bad_answers_are_rejected_by_the_node_and_the_description,
-    steps_answers.answers_need_level_10,
     steps_answers.titles_and_display_content_are_shown,
     steps_answers.routes_are_described,
     steps_preview.a_draft_is_played_and_not_stored,
@@ -55,9 +53,8 @@ STEPS = [
     steps_corrections.points_are_adjusted,
     steps_corrections.claims_are_voided,
     steps_corrections.what_is_wrong_is_refused,
-    steps_corrections.older_nodes_hold_it_back,
     steps_corrections.an_organiser_runs_out_of_corrections,
-    steps_corrections.a_full_range_rejects_bans_only_below_level_12,
+    steps_corrections.a_full_range_still_takes_bans,
     steps_events.all_types_are_told,
     steps_events.pages_follow_each_other,
     steps_events.the_command_tells_them,
@@ -88,7 +85,6 @@ STEPS = [
     steps_join.players_come_in_at_any_node,
     steps_teams.only_the_administrator_creates_teams,
     steps_teams.teams_are_created_and_reprinted_at_any_node,
-    steps_teams.older_nodes_keep_a_closed_hunt_closed,
     steps_teams.only_the_organiser_renames,
     steps_pages.nodes_are_drained_and_removed,
     steps_pages.what_is_backed_up_is_told,
@@ -103,7 +99,6 @@ STEPS = [
     steps_pages.the_token_guards_what_it_should,
     steps_files.pictures_are_stored_and_served,
     steps_files.bad_pictures_change_nothing,
-    steps_files.pictures_need_level_10,
     steps_files.a_hunt_has_room_for_8_mib,
     steps_files.only_downloads_are_public,
     steps_import.places_are_imported,
@@ -112,7 +107,7 @@ STEPS = [
     steps_organisers.bad_quotas_change_nothing,
     steps_organisers.the_usage_shows_the_quota,
     steps_organisers.the_tile_server_is_for_those_who_edit,
-    steps_organisers.organisers_need_level_11,
+    steps_organisers.an_admin_token_may_look_like_an_organisers,
     steps_throttling.changes_to_the_hunt_have_a_rate,
     steps_throttling.running_again_counts_as_a_change,
     steps_throttling.pictures_have_a_rate_and_repeats_are_free,
@@ -135,16 +130,13 @@ STEPS = [
     steps_timers.claims_after_the_finish_or_the_cut_off_say_why_in_both_encodings,
     steps_timers.repairs_and_divisions_show_everywhere,
     steps_timers.bad_repairs_and_divisions_are_rejected,
-    steps_timers.repairs_and_divisions_need_level_14,
     steps_photos.photos_are_uploaded_claimed_listed_and_read,
     steps_photos.bad_requests_for_photos_are_rejected,
     steps_photos.photos_need_a_store,
-    steps_photos.photos_need_level_13,
     steps_access.a_team_enters_wins_and_collects,
     steps_access.a_name_is_checked_before_joining,
     steps_access.bad_requests_get_no_desk_token,
     steps_access.desk_tokens_are_ended,
-    steps_access.level_12_has_only_the_codes_of_hunts,
     steps_access.wrong_codes_are_limited,
     steps_serialisers.a_retry_in_another_spelling_is_a_replay,
     steps_serialisers.the_description_allows_exactly_the_claims_that_are_accepted,
@@ -198,7 +190,7 @@ def contract(stack, folder):
     node = start(ranges=16)
     small = start(ranges=1, players_max=1, token=TOKEN, backend=BACKEND,
                   config={"limits.request_ms": 3000, "limits.body_bytes": 1 << 21, "limits.readers": 0})
-    crowded = start(epoch_ms=long_epoch_ms(), level=1, config={"limits.connections": 3})
+    crowded = start(epoch_ms=long_epoch_ms(), level=14, config={"limits.connections": 3})
     pair = stack.enter_context(Cluster(2, {"replicas": 1})).nodes
     return Contract(node, small, crowded, tuple(pair), compile_messages(folder))
 

@@ -9,8 +9,7 @@
 #include "node/turn/node.h"
 
 struct usage_report {
-    bool
-        has_ranges; /* false: no range was queried, as the level is too low or the node not ready */
+    bool has_ranges;    /* false: no range was queried, as the node is not ready */
     bool has_throttled; /* the system group's leader responded */
     struct range_set missing;
     uint64_t behind_since_ms;

@@ -1,5 +1,4 @@
 /* Submission of actions (POST /hunt, POST .../claims). */
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
@@ -101,46 +100,6 @@ static const struct definition *any_definition(const struct hunt *hunt)
     return version != NULL ? version->definition : NULL;
 }
 
-/* The member of a claim that needs the highest level. Older nodes could apply an answer's code, but
- * no hunt can have answers below its level. */
-struct claim_feature {
-    uint32_t level;
-    const char *member;
-};
-
-static struct claim_feature feature_of(const struct action *action)
-{
-    if (action->request == REQUEST_PHOTO)
-        return (struct claim_feature){LEVEL_PHOTOS, "photo"};
-    if (action_asks_for_help(action))
-        return (struct claim_feature){LEVEL_QUESTIONS,
-                                      action->request == REQUEST_TIP ? "tip" : "skip"};
-    if (action->request == REQUEST_ANSWER)
-        return (struct claim_feature){LEVEL_ANSWERS, "answer"};
-    return (struct claim_feature){code_given(&action->code) ? LEVEL_CODES : 0, "code"};
-}
-
-/* Replies 501 and returns false unless the cluster's level supports every claim. */
-static bool admit_features(const struct call *call, const struct request_actions *actions)
-{
-    struct claim_feature newest = {.level = cluster_level(node_cluster(call->routes->node))};
-    uint32_t at = 0;
-    for (uint32_t i = 0; i < actions->count && newest.level < LEVEL_PHOTOS; i++) {
-        const struct claim_feature feature = feature_of(&actions->list[i]);
-        if (feature.level <= newest.level)
-            continue;
-        newest = feature;
-        at = i;
-    }
-    if (newest.member == NULL)
-        return true;
-    char field[32], what[16];
-    (void)snprintf(field, sizeof field, "claims[%u].%s", (unsigned)at, newest.member);
-    (void)snprintf(what, sizeof what, "`%s`", newest.member);
-    routes_refuse_level(call, field, what, newest.level);
-    return false;
-}
-
 /* Finds the hunt that the body names, or the path for NULL, and its plane. Returns NULL once the
  * request is answered. */
 static const struct hunt *find_hunt(const struct call *call, const struct name *name,
@@ -175,8 +134,8 @@ static bool admit_writes(const struct call *call, const struct request_actions *
 static bool admit_actions(const struct call *call, const struct hunt *hunt,
                           const struct request_actions *actions)
 {
-    return admit_features(call, actions) && routes_admit_actions(call, hunt, actions) &&
-           admit_writes(call, actions) && routes_admit_tickets(call, hunt, actions);
+    return routes_admit_actions(call, hunt, actions) && admit_writes(call, actions) &&
+           routes_admit_tickets(call, hunt, actions);
 }
 
 /* Resolves the hunt, then decodes and authorises the actions. `status` and `fault` come from

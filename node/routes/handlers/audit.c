@@ -100,8 +100,7 @@ void routes_get_corrections(const struct call *call)
         !routes_flag_parameter(call, "consistent", &query.consistent))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || !routes_admit_level(call) || !routes_admit_read(call, &query) ||
-        routes_forward_to_owner(call))
+    if (hunt == NULL || !routes_admit_read(call, &query) || routes_forward_to_owner(call))
         return;
     query.hunt = hunt->number;
     const struct audit_read read = {hunt->number, query.player, routes_retry_deadline_ms(call)};

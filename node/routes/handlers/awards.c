@@ -18,7 +18,7 @@ struct awards_read {
     uint16_t hunt;
     const char *field; /* the parameter that pinned the epoch, or NULL */
     uint64_t frozen_epoch;
-    bool hides_voids, hides_treasures;
+    bool hides_treasures;
     bool may_freeze; /* no freeze limited it when it was submitted */
     bool trusted;    /* the caller may see vouchers */
 };
@@ -28,7 +28,6 @@ struct awards_view {
     const struct hunt *hunt;
     const struct definition *definition;
     const struct player_keys *keys; /* NULL: no vouchers */
-    bool hides_voids;
 };
 
 /* Returns false if the award has no voucher, or the caller may not see it. */
@@ -59,7 +58,7 @@ static void write_winner(struct json_text *text, const struct awards_view *view,
     json_text_add_quoted(text, "log_index", award->log_index);
     json_text_add_number(text, "uncertainty_us", award->uncertainty_us);
     json_text_add_quoted(text, "epoch", award->epoch);
-    routes_write_flag(text, "voided", award->voided && !view->hides_voids);
+    routes_write_flag(text, "voided", award->voided);
     routes_write_flag(text, "banned", award->banned);
     char code[VOUCHER_CODE_BYTES];
     if (voucher_of(code, view, award))
@@ -121,8 +120,7 @@ static void reply_awards(const struct call *call, const struct awards_read *read
     const bool shows_vouchers = has_vouchers(definition) && read->trusted;
     const struct awards_view view = {.hunt = hunt,
                                      .definition = definition,
-                                     .keys = shows_vouchers ? routes_player_keys(call) : NULL,
-                                     .hides_voids = read->hides_voids};
+                                     .keys = shows_vouchers ? routes_player_keys(call) : NULL};
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_string(&text, "hunt", hunt->name.text);
@@ -285,10 +283,7 @@ static bool take_voucher(const struct call *call, const char *typed, struct code
 {
     char text[HTTP_PARAMETER_VALUE_BYTES];
     struct code_fault fault;
-    if (cluster_level(node_cluster(call->routes->node)) < LEVEL_DESK)
-        routes_refuse_level(call, "voucher", "looking up a voucher", LEVEL_DESK);
-    else if (routes_text_parameter(call, "cursor", text) ||
-             routes_text_parameter(call, "epoch", text))
+    if (routes_text_parameter(call, "cursor", text) || routes_text_parameter(call, "epoch", text))
         routes_refuse(call->request, 400, "malformed", "voucher",
                       "cannot be combined with `cursor` or `epoch`");
     else if (typed_code_read(ret_code, typed, strlen(typed), &fault) != STATUS_OK ||
@@ -345,13 +340,9 @@ void routes_get_awards(const struct call *call)
         !routes_admit_public_scatter(call))
         return;
     query.hunt = hunt->number;
-    /* Below that level, the ranges report the voids from after the freeze too. */
-    const bool hides_voids =
-        query.before != 0 && cluster_level(node_cluster(call->routes->node)) < LEVEL_FROZEN_FIXED;
     const struct awards_read read = {.hunt = hunt->number,
                                      .field = field,
                                      .frozen_epoch = routes_frozen_epoch(call->routes, hunt),
-                                     .hides_voids = hides_voids,
                                      .hides_treasures = hides_treasures(call, hunt),
                                      .may_freeze = query.before == 0,
                                      .trusted = routes_sees_hunt(call)};

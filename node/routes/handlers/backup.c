@@ -150,7 +150,7 @@ void routes_note_backup(const struct call *call)
                       "`epoch` is required: the last epoch that the backup contains");
         return;
     }
-    if (!routes_admit_level_brief(call, NULL) || routes_forward_to_owner(call))
+    if (routes_forward_to_owner(call))
         return;
     struct waiting *waiting = routes_await_defined(call, noted, NULL, 0);
     if (waiting != NULL)

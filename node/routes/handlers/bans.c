@@ -124,8 +124,6 @@ static void send_batch(struct bulk_ban_lane *lane)
         .kind = RECORD_BAN_JOINED, .hunt = bulk->hunt, .player = lane->player};
     struct ban_joined rest = bulk->ban;
     rest.from = lane->from;
-    if (cluster_level(node_cluster(bulk->routes->node)) < LEVEL_ROLES)
-        rest.reason.role = AUTHOR_UNKNOWN;
     command.bytes = ban_joined_write(&rest, command.body);
     lane->state = LANE_SENT;
     bulk->references++;

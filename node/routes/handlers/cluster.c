@@ -363,8 +363,6 @@ static void refuse_not_ready(struct http_request *request, const struct alarms *
         reason = alarms->text[ALARM_MAJORITY];
     else if (alarms->text[ALARM_JOINING][0] != '\0')
         reason = alarms->text[ALARM_JOINING];
-    else if (alarms->text[ALARM_MIGRATING][0] != '\0')
-        reason = alarms->text[ALARM_MIGRATING];
     routes_refuse_problem(
         request, &(struct http_problem){503, "not_ready", reason,
                                         .members = warnings != NULL

@@ -11,12 +11,6 @@
 #include "node/routes/request/desk.h"
 #include "node/routes/views/timer.h"
 
-/* A correction that awaits the core's reply. */
-struct pending_correction {
-    const char *feature; /* for the error if the level is too low */
-    struct correction correction;
-};
-
 /* --- Responses */
 
 /* Explains why the action cannot be voided. */
@@ -211,23 +205,21 @@ static void log_correction(const struct call *call, const struct correction *cor
 
 static void decided(const struct call *call, void *state, const struct query_reply *answer)
 {
-    const struct pending_correction *pending = state;
+    const struct correction *correction = state;
     if (answer->status == STATUS_OK && answer->corrected.status == STATUS_OK)
-        log_correction(call, &pending->correction);
-    if (answer->status == STATUS_UNSUPPORTED)
-        routes_refuse_level(call, NULL, pending->feature, correction_level(&pending->correction));
-    else if (answer->status == STATUS_FULL)
+        log_correction(call, correction);
+    if (answer->status == STATUS_FULL)
         routes_refuse(
             call->request, 503, "overloaded", NULL,
             "too many corrections or claims are pending in this player's range; retry shortly");
     else if (answer->status == STATUS_TOO_LARGE)
-        refuse_at_limit(call->request, &pending->correction);
+        refuse_at_limit(call->request, correction);
     else if (answer->status != STATUS_OK)
         routes_refuse_leaderless(call->request);
     else if (answer->corrected.status != STATUS_OK)
-        refuse(call->request, &pending->correction, &answer->corrected);
+        refuse(call->request, correction, &answer->corrected);
     else
-        reply(call, &pending->correction, &answer->corrected);
+        reply(call, correction, &answer->corrected);
 }
 
 /* --- Handlers */
@@ -242,22 +234,12 @@ static bool admit_desk(const struct call *call, const struct hunt *hunt,
     return false;
 }
 
-/* It is checked before forwarding, because a leader of an earlier release would answer 400. */
-static bool admit_show_reason(const struct call *call, const struct correction *correction)
-{
-    if (!correction->reason.shown ||
-        cluster_level(node_cluster(call->routes->node)) >= LEVEL_SHOW_REASON)
-        return true;
-    routes_refuse_level(call, "show_reason", "showing a reason to the player", LEVEL_SHOW_REASON);
-    return false;
-}
-
 static void submit(const struct call *call, void *state)
 {
-    const struct pending_correction *pending = state;
-    struct waiting *waiting = routes_await_answer(call, decided, pending, sizeof *pending);
+    const struct correction *correction = state;
+    struct waiting *waiting = routes_await_answer(call, decided, correction, sizeof *correction);
     if (waiting != NULL)
-        node_correct(call->routes->node, &pending->correction, routes_on_answer, waiting);
+        node_correct(call->routes->node, correction, routes_on_answer, waiting);
 }
 
 /* Returns true if the key has points, or may have some that are too old to be listed. */
@@ -274,13 +256,13 @@ static bool may_have_points(const struct audit_answer *audit, const struct name 
 /* An organiser may have given points under a handover's key, which a desk must not withdraw. */
 static void on_desk_audit(const struct call *call, void *state, const struct query_reply *answer)
 {
-    const struct pending_correction *pending = state;
+    const struct correction *correction = state;
     if (answer->status != STATUS_OK)
         routes_refuse_leaderless(call->request);
-    else if (may_have_points(&answer->by_hand, &pending->correction.key))
+    else if (may_have_points(&answer->by_hand, &correction->key))
         desk_refuse(call->request, "key");
     else
-        routes_await_turn(call, submit, pending, sizeof *pending);
+        routes_await_turn(call, submit, correction, sizeof *correction);
 }
 
 static void command(const struct call *call, struct correction *correction)
@@ -289,23 +271,18 @@ static void command(const struct call *call, struct correction *correction)
         !routes_take_correction(call, correction, NULL))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || !admit_desk(call, hunt, correction) || !routes_admit_level(call) ||
-        !admit_show_reason(call, correction) || routes_forward_to_owner(call) ||
+    if (hunt == NULL || !admit_desk(call, hunt, correction) || routes_forward_to_owner(call) ||
         !routes_admit_growth(call))
         return;
     correction->hunt = hunt->number;
-    const char *feature = correction->award        ? "a grant with `award`"
-                          : correction->as_of != 0 ? "a grant with `as_of`"
-                                                   : call->method->level.feature;
-    struct pending_correction pending = {feature, *correction};
     const struct query audit = {.kind = QUERY_AUDIT,
                                 .hunt = hunt->number,
                                 .player = correction->player,
                                 .consistent = true};
     if (correction->kind == CORRECTION_WITHDRAW && routes_has_desk_token(call))
-        routes_query(call, &audit, on_desk_audit, &pending, sizeof pending);
+        routes_query(call, &audit, on_desk_audit, correction, sizeof *correction);
     else
-        submit(call, &pending);
+        submit(call, correction);
 }
 
 void routes_ban_player(const struct call *call)

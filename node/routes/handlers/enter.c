@@ -75,7 +75,7 @@ static struct hunt_matches match_team_code(const struct call *call, uint64_t cod
     const struct system_state *system = routes_system_state(call->routes);
     const struct player_keys *keys = routes_player_keys(call);
     struct hunt_matches matches = {0};
-    if (keys == NULL || cluster_level(node_cluster(call->routes->node)) < LEVEL_TEAM_CODES)
+    if (keys == NULL)
         return matches;
     for (uint32_t i = 0; i < system_state_hunts(system); i++) {
         const struct hunt *hunt = system_state_hunt(system, i);

@@ -68,13 +68,12 @@ static void refuse_reader(struct http_request *request)
 }
 
 /* A node forwards a stream request only to learn whether the hunt exists, and the stream cannot
- * travel back that way. A node that is catching up may see an earlier level or version of the hunt,
- * and must not reject the request for good on that account. */
+ * travel back that way. A node that is catching up may see an earlier version of the hunt, and must
+ * not reject the request for good on that account. */
 static bool admit_stream(const struct call *call, const struct hunt *hunt)
 {
     const struct cluster *cluster = node_cluster(call->routes->node);
-    const bool allowed = cluster_level(cluster) >= call->method->level.minimum &&
-                         (routes_finds_are_public(call->routes, hunt) || routes_sees_hunt(call));
+    const bool allowed = routes_finds_are_public(call->routes, hunt) || routes_sees_hunt(call);
     if (!http_request_is_inside(call->request) && (allowed || cluster_system_caught_up(cluster)))
         return true;
     if (!allowed && routes_has_organiser_token(call))
@@ -176,14 +175,13 @@ static bool take_cursor(const struct call *call, struct events_request *wanted)
     return !routes_text_parameter(call, "cursor", text) || parse_cursor(call, text, wanted);
 }
 
-/* Parses and authorises the request. Replies and returns false if it is invalid or denied, or if
- * the cluster's level is too low. */
+/* Parses and authorises the request. Replies and returns false if it is invalid or denied. */
 static bool take_request(const struct call *call, struct events_request *ret_request)
 {
     const struct hunt *hunt = routes_path_hunt(call);
     struct events_request wanted = {.limit = ROUTES_LIMIT_DEFAULT};
     if (hunt == NULL || (routes_wants_stream(call->request) && !admit_stream(call, hunt)) ||
-        !admit_events(call, hunt, &wanted.access) || !routes_admit_level(call))
+        !admit_events(call, hunt, &wanted.access))
         return false;
     wanted.hunt = hunt->number;
     wanted.types = event_view_types(wanted.access.view);
@@ -234,8 +232,7 @@ static void advance_cursor(struct event_cursor *cursor, const struct routes *rou
     const size_t head_bytes = node_config(routes->node)->limits.header_bytes;
     const size_t bytes_max = wanted->long_cursors ? EVENT_CURSOR_BYTES : EVENT_CURSOR_SHORT_BYTES;
     struct event_page page = {.answer = answer, .newest = wanted->newest};
-    if (cluster_level(node_cluster(routes->node)) >= LEVEL_PACKED_CURSORS &&
-        head_bytes > HEAD_RESERVE_BYTES)
+    if (head_bytes > HEAD_RESERVE_BYTES)
         page.packed_bytes_max = head_bytes - HEAD_RESERVE_BYTES;
     if (page.packed_bytes_max > bytes_max)
         page.packed_bytes_max = bytes_max;

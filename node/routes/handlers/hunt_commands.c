@@ -84,10 +84,6 @@ static void resumed(const struct call *call, void *state, const struct effect *d
     if (runs)
         reply_resumed(call, routes_hunt(call, *number), defined->defined.missing,
                       defined->defined.missing_count);
-    else if (status == STATUS_UNSUPPORTED)
-        routes_refuse(call->request, 501, "not_supported", "extend",
-                      "below cluster level 7, extending a frozen hunt would reveal its board; "
-                      "resume without extending, then publish the hunt with later times");
     else
         routes_refuse_failed_command(call, *number, defined);
 }

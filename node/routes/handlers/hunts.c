@@ -322,8 +322,7 @@ static void reply_checked(const struct call *call, struct hunt_reading *reading)
         system_state_find_hunt(routes_system_state(call->routes), definition->hunt.text);
     const struct definition *before = hunt != NULL ? definition_before(hunt, UINT32_MAX) : NULL;
     struct json_text text = {0};
-    if (cluster_level(node_cluster(call->routes->node)) >= LEVEL_QUESTIONS)
-        hunt_note_matching(reading->tree, definition, &reading->notes);
+    hunt_note_matching(reading->tree, definition, &reading->notes);
     hunt_note_change(before, definition, &reading->notes);
     note_reopening(call->routes->node, before, definition, &reading->notes);
     note_photo_store(call->routes, definition, &reading->notes);
@@ -340,20 +339,6 @@ static void reply_checked(const struct call *call, struct hunt_reading *reading)
         write_understood(&text, reading);
     json_text_object_end(&text);
     routes_reply(call->request, &text);
-}
-
-/* Older nodes would serve a newer display key, but drop it when the hunt is edited through them. */
-static bool admit_display(const struct call *call, const struct definition *definition)
-{
-    const struct hunt_key *key =
-        hunt_display_above(definition, cluster_level(node_cluster(call->routes->node)));
-    if (key == NULL)
-        return true;
-    const bool of_hunt =
-        strcmp(key->path, "solutions") == 0 || strcmp(key->path, "look.privacy") == 0;
-    routes_refuse_level(call, of_hunt ? key->path : "treasures",
-                        fault_field("`%s`", key->path).text, key->level);
-    return false;
 }
 
 static void on_photos_refreshed(const struct call *call, void *state)
@@ -384,8 +369,7 @@ static void handle_definition(const struct call *call, struct hunt_reading *read
 {
     const struct hunt *hunt =
         system_state_find_hunt(routes_system_state(call->routes), reading->name.text);
-    if (!admit_display(call, reading->definition) || !routes_admit_preconditions(call, hunt) ||
-        !admit_photos(call, hunt, reading->definition))
+    if (!routes_admit_preconditions(call, hunt) || !admit_photos(call, hunt, reading->definition))
         return;
     if (reading->dry_run)
         reply_checked(call, reading);
@@ -402,9 +386,8 @@ static void refuse_too_new(const struct call *call, const struct definition *def
 
 static void refuse_file(const struct call *call, const struct hunt_reading *hunt)
 {
-    const struct cluster *cluster = node_cluster(call->routes->node);
     if (hunt->status == STATUS_OK && hunt->faults.count == 1 &&
-        definition_level(hunt->definition) > cluster_level(cluster))
+        definition_level(hunt->definition) > system_state_level(routes_system_state(call->routes)))
         refuse_too_new(call, hunt->definition);
     else
         routes_refuse_faults(call->request, &hunt->faults);

@@ -4,7 +4,6 @@
 #include <strings.h>
 #include <time.h>
 
-#include "cluster/values/levels.h"
 #include "node/http/gzip.h"
 #include "node/hunts/hunt_json.h"
 #include "node/import/import_json.h"
@@ -20,7 +19,6 @@ struct import_job {
     const char *body;
     size_t body_bytes;
     bool gzipped, position;
-    uint32_t level; /* of the cluster */
     struct plan_request request;
     char columns[HTTP_PARAMETER_VALUE_BYTES], key[HTTP_PARAMETER_VALUE_BYTES];
 
@@ -74,8 +72,6 @@ static void read_file(struct import_job *job, const char *bytes, size_t size)
 {
     struct import_places places = {.radius = IMPORT_RADIUS,
                                    .points = IMPORT_POINTS,
-                                   .no_quiz = job->level < LEVEL_QUESTIONS,
-                                   .no_photos = job->level < LEVEL_PHOTOS,
                                    .request = job->request,
                                    .interrupt = {is_interrupted, job}};
     job->read = job->position ? import_read_position(&places, bytes, size)
@@ -201,6 +197,5 @@ void routes_post_import(const struct call *call)
         free(job);
         return;
     }
-    job->level = cluster_level(node_cluster(call->routes->node));
     hunt_queue_add(call->routes->imports, call, &hunt, &job->reading);
 }

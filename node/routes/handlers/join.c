@@ -108,9 +108,7 @@ static bool take_earlier_token(const struct call *call, const json_t *body,
 {
     if (!may_keep_player(call))
         return false;
-    if (cluster_level(node_cluster(call->routes->node)) < LEVEL_KEPT_TEAMS)
-        routes_refuse_level(call, "token", "keeping a player of an earlier run", LEVEL_KEPT_TEAMS);
-    else if (json_object_get(body, "key") != NULL || json_object_get(body, "code") != NULL)
+    if (json_object_get(body, "key") != NULL || json_object_get(body, "code") != NULL)
         routes_refuse(call->request, 400, "malformed", "token",
                       "cannot be combined with `key` or `code`");
     else if (player_token_read(ret_token, routes_member_text(body, "token")) != STATUS_OK)
@@ -146,7 +144,6 @@ struct token_grant {
     uint16_t hunt;
     struct name hunt_name;
     struct player_id player;
-    bool below_level;    /* by the administrator, whom older nodes stop when joining is closed */
     uint16_t generation; /* of the token of an earlier run; 0: none */
     bool keep;           /* the current token is wanted, and not a new one */
     bool has_code;
@@ -187,9 +184,6 @@ static void entered(const struct call *call, void *state, const struct query_rep
     const struct token_grant *grant = state;
     if (reply->status != STATUS_OK)
         routes_refuse_player_command(call->request, reply->status);
-    else if (reply->done.status == STATUS_FORBIDDEN && grant->below_level)
-        routes_refuse_level(call, NULL, "adding a player while joining is closed",
-                            LEVEL_FIXED_NAMES);
     else if (reply->done.status == STATUS_CONFLICT)
         routes_challenge(call->request,
                          "this key has been revoked; ask the organiser for the new token");
@@ -335,12 +329,10 @@ static bool is_by_admin(const struct call *call, const struct join_request *requ
            (routes_has_token(call) && routes_is_admin(call));
 }
 
-static uint16_t first_generation_of(const struct call *call, const struct hunt *hunt)
+static uint16_t first_generation_of(const struct hunt *hunt)
 {
     const uint64_t instance = routes_token_instance(hunt);
-    if (instance == 0 || cluster_level(node_cluster(call->routes->node)) < LEVEL_FIRST_TOKENS)
-        return 1;
-    return engine_first_generation(instance);
+    return instance != 0 ? engine_first_generation(instance) : 1;
 }
 
 /* An earlier token may have any hunt number and instance. */
@@ -370,19 +362,15 @@ void routes_join_hunt(const struct call *call)
     struct name division;
     if (!routes_take_division(call, hunt, wanted.division, &division) || !routes_admit_growth(call))
         return;
-    const bool by_admin = is_by_admin(call, &wanted);
-    const bool supported = cluster_level(node_cluster(call->routes->node)) >= LEVEL_FIXED_NAMES;
     struct player_command command = {
-        .kind = RECORD_ENTER, .hunt = hunt->number, .by_admin = by_admin && supported};
+        .kind = RECORD_ENTER, .hunt = hunt->number, .by_admin = is_by_admin(call, &wanted)};
     if (!identify(call, hunt, &wanted, &command.player) ||
         !routes_admit_write(call, &command.player))
         return;
     const struct player_entry entry = {
-        wanted.name, division,
-        wanted.earlier.generation != 0 ? 1 : first_generation_of(call, hunt)};
+        wanted.name, division, wanted.earlier.generation != 0 ? 1 : first_generation_of(hunt)};
     player_command_set_entry(&command, &entry);
     const struct token_grant grant = {hunt->number, hunt->name, command.player,
-                                      by_admin && !supported,
                                       .generation = wanted.earlier.generation};
     routes_command_player(call, &command, grant.generation != 0 ? entered_again : entered, &grant,
                           sizeof grant);
@@ -491,9 +479,8 @@ void routes_renew_token(const struct call *call)
         !routes_flag_parameter(call, "keep", &grant.keep) || routes_settings(call) == NULL)
         return;
     if (routes_player_keys(call) == NULL) {
-        if (routes_admit_level(call))
-            routes_refuse(call->request, 503, "not_ready", NULL,
-                          "the cluster has not generated its secret yet; retry shortly");
+        routes_refuse(call->request, 503, "not_ready", NULL,
+                      "the cluster has not generated its secret yet; retry shortly");
         return;
     }
     const struct hunt *hunt = routes_path_hunt(call);

@@ -33,12 +33,9 @@ static void write_player(struct json_text *text, const struct hunt *hunt,
     routes_write_treasures(text, "won", hunt, line->treasures + line->found, line->won);
     routes_write_flag(text, "banned", line->banned);
     routes_write_flag(text, "erased", line->erased);
-    json_text_add_number(text, "joined_ms",
-                         hlc_us(line->counted ? line->joined : line->position.hlc) / 1000);
-    if (line->counted) {
-        json_text_add_number(text, "misses", line->misses);
-        json_text_add_number(text, "wrong_codes", line->wrong_codes);
-    }
+    json_text_add_number(text, "joined_ms", hlc_us(line->joined) / 1000);
+    json_text_add_number(text, "misses", line->misses);
+    json_text_add_number(text, "wrong_codes", line->wrong_codes);
     if (line->seen_s != 0)
         json_text_add_number(text, "seen_ms", line->seen_s * UINT64_C(1000));
     json_text_object_end(text);
@@ -243,7 +240,7 @@ static void send_query(const struct call *call, struct query *query, uint16_t tr
 static const struct hunt *take_request(const struct call *call, struct query *query)
 {
     query->limit = ROUTES_LIMIT_DEFAULT;
-    if (!routes_admit_level_brief(call, NULL) || !routes_limit_parameter(call, &query->limit))
+    if (!routes_limit_parameter(call, &query->limit))
         return NULL;
     return routes_path_hunt(call);
 }
@@ -251,8 +248,7 @@ static const struct hunt *take_request(const struct call *call, struct query *qu
 static bool take_order(const struct call *call, enum players_order *ret_order)
 {
     char text[HTTP_PARAMETER_VALUE_BYTES];
-    const bool counts = cluster_level(node_cluster(call->routes->node)) >= LEVEL_FAIR_PLAY;
-    *ret_order = counts ? PLAYERS_JOINED : PLAYERS_PLAIN;
+    *ret_order = PLAYERS_JOINED;
     if (!routes_text_parameter(call, "order", text) || strcmp(text, "joined") == 0)
         return true;
     *ret_order = strcmp(text, "misses") == 0 ? PLAYERS_MISSES : PLAYERS_WRONG_CODES;
@@ -262,8 +258,6 @@ static bool take_order(const struct call *call, enum players_order *ret_order)
     else if (routes_text_parameter(call, "cursor", text))
         routes_refuse(call->request, 400, "malformed", "cursor",
                       "this order has only one page; raise `limit` instead");
-    else if (!counts)
-        routes_refuse_level(call, "order", "ordering players by misses", LEVEL_FAIR_PLAY);
     else
         return true;
     return false;
@@ -296,24 +290,12 @@ static bool find_treasure(const struct call *call, const struct hunt *hunt, uint
     return false;
 }
 
-/* Parses an optional flag that selects another list, which needs `level`. */
-static bool take_variant(const struct call *call, const char *name, const char *feature,
-                         uint32_t level, bool *ret_set)
-{
-    if (!routes_flag_parameter(call, name, ret_set))
-        return false;
-    if (!*ret_set || cluster_level(node_cluster(call->routes->node)) >= level)
-        return true;
-    routes_refuse_level(call, name, feature, level);
-    return false;
-}
-
 void routes_get_finders(const struct call *call)
 {
     struct query query = {.kind = QUERY_FINDERS};
     const struct hunt *hunt = take_request(call, &query);
     if (hunt == NULL || !find_treasure(call, hunt, &query.treasure) ||
-        !take_variant(call, "sold_out", "listing sold-out claims", LEVEL_GIFTS, &query.sold_out))
+        !routes_flag_parameter(call, "sold_out", &query.sold_out))
         return;
     query.hunt = hunt->number;
     send_query(call, &query, query.treasure);
@@ -336,7 +318,7 @@ void routes_get_wrong_answers(const struct call *call)
     struct query query = {.kind = QUERY_WRONG_ANSWERS};
     const struct hunt *hunt = take_request(call, &query);
     if (hunt == NULL || !take_player(call, &query) ||
-        !take_variant(call, "late", "listing late answers", LEVEL_LATE_ANSWERS, &query.late))
+        !routes_flag_parameter(call, "late", &query.late))
         return;
     query.hunt = hunt->number;
     send_query(call, &query, LIST_CURSOR_WRONG_ANSWERS);

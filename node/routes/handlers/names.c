@@ -99,7 +99,7 @@ static void look_up(const struct call *call, const struct naming *naming)
 /* Returns the path's hunt if the player may be written to, or NULL once the request is answered. */
 static const struct hunt *find_hunt(const struct call *call, const struct player_id *player)
 {
-    if (routes_settings(call) == NULL || !routes_admit_level(call))
+    if (routes_settings(call) == NULL)
         return NULL;
     const struct hunt *hunt = routes_path_hunt(call);
     return hunt != NULL && routes_admit_growth(call) && routes_admit_write(call, player) ? hunt
@@ -235,8 +235,7 @@ static bool find_tag(const struct call *call, const struct hunt *hunt,
 {
     const struct proof_keys *keys = proofs_keys(call->routes->proofs);
     struct proof_name name;
-    if (cluster_level(node_cluster(call->routes->node)) < LEVEL_PROOFS || keys == NULL ||
-        !proofs_name(call->routes->proofs, hunt, &name))
+    if (keys == NULL || !proofs_name(call->routes->proofs, hunt, &name))
         return false;
     proof_tag(ret_tag, keys, &name, player);
     return true;

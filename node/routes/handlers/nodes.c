@@ -130,8 +130,7 @@ static void command(const struct call *call, enum member_state member_state, boo
             refuse_unknown(call->request);
         return;
     }
-    if (!routes_admit_level_brief(call, "name") || refuse_only(call, member_state) ||
-        routes_forward_to_owner(call))
+    if (refuse_only(call, member_state) || routes_forward_to_owner(call))
         return;
     if (member == NULL) {
         routes_refuse_leaderless(call->request); /* the leader could not be reached */

@@ -23,12 +23,10 @@ struct organiser_change {
     char token[ORGANISER_TOKEN_BYTES];
 };
 
-static void write_quotas(struct json_text *text, const struct call *call,
-                         const struct organiser *quotas)
+static void write_quotas(struct json_text *text, const struct organiser *quotas)
 {
     json_text_add_number(text, QUOTA, quotas->players_max);
-    if (cluster_level(node_cluster(call->routes->node)) >= LEVEL_PHOTOS)
-        json_text_add_number(text, PHOTOS, quotas->photos_mib);
+    json_text_add_number(text, PHOTOS, quotas->photos_mib);
 }
 
 void routes_get_organiser(const struct call *call)
@@ -42,7 +40,7 @@ void routes_get_organiser(const struct call *call)
     }
     struct json_text text = {0};
     json_text_object(&text);
-    write_quotas(&text, call, &hunt->organiser);
+    write_quotas(&text, &hunt->organiser);
     json_text_object_end(&text);
     routes_reply(call->request, &text);
 }
@@ -97,7 +95,7 @@ static void reply_issued(const struct call *call, const struct organiser_change 
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_string(&text, "token", issue->token);
-    write_quotas(&text, call, &issue->quotas);
+    write_quotas(&text, &issue->quotas);
     warn_of_overbooking(&text, node_cluster(call->routes->node));
     json_text_object_end(&text);
     routes_reply(call->request, &text);
@@ -130,15 +128,11 @@ static void issue_token(const struct call *call, const struct hunt *hunt, struct
 
 static void apply_quotas(const struct call *call, const struct hunt *hunt, const json_t *body)
 {
-    const bool has_photos = cluster_level(node_cluster(call->routes->node)) >= LEVEL_PHOTOS;
     struct organiser quotas = {.players_max = routes_member_integer(body, QUOTA),
                                .photos_mib = routes_member_integer(body, PHOTOS)};
-    if (has_photos && json_object_get(body, PHOTOS) == NULL)
+    if (json_object_get(body, PHOTOS) == NULL)
         quotas.photos_mib = PHOTOS_MIB_DEFAULT;
-    if (has_photos || quotas.photos_mib == 0)
-        issue_token(call, hunt, quotas);
-    else
-        routes_refuse_level(call, PHOTOS, "a quota for photos", LEVEL_PHOTOS);
+    issue_token(call, hunt, quotas);
 }
 
 void routes_put_organiser(const struct call *call)

@@ -10,8 +10,7 @@
 static const struct proof_keys *open_proof(const struct call *call, const struct hunt *hunt,
                                            struct proof_name *ret_name)
 {
-    if (!routes_admit_level(call))
-        return NULL;
+
     const struct proof_keys *keys = proofs_keys(call->routes->proofs);
     if (keys != NULL && proofs_name(call->routes->proofs, hunt, ret_name))
         return keys;

@@ -105,8 +105,7 @@ static void get_receipt(const struct call *call, bool is_signed)
         !routes_number(call, &rule, call->path->segments[6], &seq))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || !routes_admit_level(call) ||
-        !routes_verify_player_token(call, hunt, &query.player, &query.generation))
+    if (hunt == NULL || !routes_verify_player_token(call, hunt, &query.player, &query.generation))
         return;
     if (query.generation == 0 && hunt_requires_tokens(hunt) && !routes_sees_hunt(call)) {
         if (routes_has_organiser_token(call))

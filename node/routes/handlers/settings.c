@@ -97,7 +97,6 @@ static bool take_change(const struct call *call, struct settings_change *change)
     change->which = (players != NULL ? SETTING_PLAYERS_MAX : 0) |
                     (round_trip != NULL ? SETTING_ROUND_TRIP : 0) |
                     (json_object_get(body, "preferred_zone") != NULL ? SETTING_PREFERRED_ZONE : 0);
-    /* The current value is no change, and so needs no level. */
     change->values.replicas = routes_member_integer(body, "replicas");
     if (change->values.replicas != 0 &&
         change->values.replicas != cluster_replicas(node_cluster(call->routes->node)))
@@ -174,10 +173,6 @@ void routes_change_settings(const struct call *call)
     if (routes_settings(call) == NULL || !take_change(call, &change) ||
         routes_forward_to_owner(call) || !check_zone(call, &change))
         return;
-    if (cluster_level(node_cluster(call->routes->node)) < settings_change_level(&change)) {
-        routes_refuse_level(call, "replicas", "raising replicas", LEVEL_MORE_REPLICAS);
-        return;
-    }
     struct waiting *waiting = routes_await_defined(call, changed, &change, sizeof change);
     if (waiting != NULL)
         node_change_settings(call->routes->node, &change, routes_on_defined, waiting);

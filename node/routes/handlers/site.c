@@ -24,11 +24,6 @@
 #define WORKER       "play-worker.js"
 #define WORKER_SCOPE "../play/"
 
-/* The one file with an ETag of its own. The workers of 0.5.0 and earlier would replace their cached
- * page with the part of this one that they know, which cannot start offline. They all list this
- * file, so they find the release inconsistent, and keep their page until their successor runs. */
-#define ICON "icon.svg"
-
 /* --- File lookup */
 
 /* The entry pages. */
@@ -229,7 +224,7 @@ static void reply_file(const struct call *call)
                                          .bytes = file->bytes,
                                          .tagged = true,
                                          .incompressible = file->gzip == NULL,
-                                         .digest = strcmp(file->path, ICON) == 0 ? ~digest : digest,
+                                         .digest = digest,
                                          .gzip = file->gzip,
                                          .gzip_bytes = file->gzip_bytes,
                                          .headers = headers,

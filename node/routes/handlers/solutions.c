@@ -83,7 +83,7 @@ void routes_get_solutions(const struct call *call)
                       "the token belongs to another player");
         return;
     }
-    if (!routes_admit_level(call) || routes_forward_to_owner(call))
+    if (routes_forward_to_owner(call))
         return;
     query.hunt = hunt->number;
     const struct solutions_read read = {hunt->number, query.player, routes_retry_deadline_ms(call)};

@@ -20,13 +20,9 @@ static void write_hunt(struct json_text *text, const struct cluster *cluster,
         json_text_add_number(text, "players", usage->players);
         json_text_add_number(text, "finds", usage->finds);
         json_text_add_number(text, "corrections", usage->corrections);
-    }
-    if (report->has_ranges && cluster_level(cluster) >= LEVEL_ATTEMPT_LIMITS) {
         json_text_add_number(text, "attempts", usage->attempts);
         json_text_add_number(text, "attempts_max",
                              attempts_limit(cluster_settings(cluster)->ranges, usage->players));
-    }
-    if (report->has_ranges && cluster_level(cluster) >= LEVEL_PHOTOS) {
         json_text_add_number(text, "photos", usage->photos.count);
         json_text_add_number(text, "photo_bytes", usage->photos.bytes);
         json_text_add_number(text, "photos_removed", usage->photos.removed);

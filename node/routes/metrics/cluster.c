@@ -146,11 +146,10 @@ static void write_moves(const struct metrics_page *page, const struct settings *
           "Replicas awaiting promotion to voter, in ranges held here.");
     gauge(page, "cairn_replicas_leaving", leaving,
           "Replicas that are being removed from their ranges.");
-    if (cluster_level(cluster) >= LEVEL_BACKUP_TIME)
-        gauge_seconds(page, "cairn_last_backup_seconds",
-                      routes_last_backup_ms(page->call->routes) * 1000,
-                      "Time up to which the latest complete backup has all data, in Unix seconds; "
-                      "0 if there is none. The same on all nodes.");
+    gauge_seconds(page, "cairn_last_backup_seconds",
+                  routes_last_backup_ms(page->call->routes) * 1000,
+                  "Time up to which the latest complete backup has all data, in Unix seconds; "
+                  "0 if there is none. The same on all nodes.");
     gauge(page, "cairn_members_draining", draining, "Members that an operator has set to drain.");
     counter(page, "cairn_replicas_placed_total", system_state_placement(system)->next_number - 1,
             "Replicas placed since the cluster was founded. Each move adds one.");

@@ -7,7 +7,6 @@
 #include "node/hunts/hunt_json.h"
 #include "node/routes/request/caller.h"
 #include "node/routes/request/reply.h"
-#include "node/turn/migration.h"
 
 bool routes_admit_load(const struct call *call)
 {
@@ -89,21 +88,20 @@ bool routes_admit_migration(const struct call *call)
     const struct cluster *cluster = node_cluster(call->routes->node);
     if (call->method->while_migrating || !cluster_migrating(cluster))
         return true;
-    char detail[ALARM_BYTES] = "";
-    migration_describe(detail, cluster);
     routes_refuse_problem(
-        call->request, &(struct http_problem){503, "not_ready", detail,
+        call->request, &(struct http_problem){503, "not_ready", cluster_migration_reason(cluster),
                                               .members = json_pack("{s:s}", "why", "migrating")});
     return false;
 }
 
 /* Clients do not retry a 501, and a node that is behind, for example while it replays its log after
  * a restart, may have missed a rise. Returns false after replying 503. */
-static bool admit_known_level(const struct call *call)
+static bool admit_known_level(const struct call *call, uint32_t needed)
 {
     if (routes_settings(call) == NULL)
         return false;
-    if (cluster_system_current(node_cluster(call->routes->node)))
+    const struct cluster *cluster = node_cluster(call->routes->node);
+    if (cluster_system_current(cluster) && cluster_level(cluster) < needed)
         return true;
     routes_refuse_in_restart(
         call->request, "unavailable",
@@ -114,7 +112,7 @@ static bool admit_known_level(const struct call *call)
 void routes_refuse_level(const struct call *call, const char *field, const char *what,
                          uint32_t needed)
 {
-    if (!admit_known_level(call))
+    if (!admit_known_level(call, needed))
         return;
     const struct cluster *cluster = node_cluster(call->routes->node);
     struct json_text text = {0};
@@ -137,18 +135,5 @@ bool routes_admit_level(const struct call *call)
     if (cluster_level(node_cluster(call->routes->node)) >= needed->minimum)
         return true;
     routes_refuse_level(call, NULL, needed->feature, needed->minimum);
-    return false;
-}
-
-bool routes_admit_level_brief(const struct call *call, const char *field)
-{
-    const struct route_level *needed = &call->method->level;
-    const uint32_t level = cluster_level(node_cluster(call->routes->node));
-    if (level >= needed->minimum)
-        return true;
-    if (!admit_known_level(call))
-        return false;
-    const struct hunt_fault fault = fault_needs_level(needed->feature, needed->minimum, level);
-    routes_refuse(call->request, 501, "not_supported", field, fault.detail);
     return false;
 }

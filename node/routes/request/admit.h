@@ -25,8 +25,6 @@ bool routes_admit_join(const struct call *call, const struct join_attempt *attem
 bool routes_admit_migration(const struct call *call);
 /* 501 if the cluster's level is below the route's. The problem includes the `level` object. */
 bool routes_admit_level(const struct call *call);
-/* Like routes_admit_level(), without the `level` object. `field` may be NULL. */
-bool routes_admit_level_brief(const struct call *call, const char *field);
 /* Returns the cluster's settings; 503 until this node knows them. */
 const struct settings *routes_settings(const struct call *call);
 

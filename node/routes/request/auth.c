@@ -6,7 +6,6 @@
 
 #include "cluster/base/check.h"
 #include "cluster/hunt_numbers.h"
-#include "cluster/values/levels.h"
 #include "node/base/clock.h"
 #include "node/base/token_set.h"
 #include "node/routes/request/admit.h"
@@ -160,25 +159,9 @@ static void challenge_desk(struct http_request *request)
                          "revoked");
 }
 
-/* A node of an earlier release would treat a forwarded request as authorised, so desk tokens are
- * rejected below LEVEL_DESK. */
-static bool admit_desk_level(const struct call *call)
-{
-    const struct cluster *cluster = node_cluster(call->routes->node);
-    if (routes_settings(call) == NULL)
-        return false;
-    if (cluster_level(cluster) >= LEVEL_DESK)
-        return true;
-    if (cluster_system_current(cluster))
-        challenge_desk(call->request);
-    else
-        routes_refuse_stale(call->request);
-    return false;
-}
-
 static bool admit_desk_token(const struct call *call)
 {
-    if (!admit_desk_level(call))
+    if (routes_settings(call) == NULL)
         return false;
     const char *token = http_request_bearer(call->request);
     const uint64_t expires_ms = desk_token_expiry_ms(token);

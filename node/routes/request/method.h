@@ -82,11 +82,10 @@ enum route_owner {
 /* Only limits.body_bytes applies, which also caps every other limit but a `large_upload`'s. */
 #define ROUTE_BODY_LARGE SIZE_MAX
 
-/* The cluster level that a method needs. */
+/* The cluster level that a method needs, if that is above LEVEL_SERVED_MIN. */
 struct route_level {
     uint32_t minimum;    /* 0 if any level will do */
     const char *feature; /* the subject of the 501's message */
-    bool deferred;       /* the handler calls routes_admit_level(), after its own checks */
 };
 
 /* One method of a route. It is not routed unless both `handle` and `access` are set. */

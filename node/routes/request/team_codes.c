@@ -39,9 +39,8 @@ struct team_codes *team_codes_new(void)
 
 bool team_codes_offered(const struct call *call, const struct hunt *hunt)
 {
-    return cluster_level(node_cluster(call->routes->node)) >= LEVEL_TEAM_CODES &&
-           usage_cache_report(call->routes->usage)->hunts[hunt->number].players <=
-               TEAM_CODES_PLAYERS_MAX;
+    return usage_cache_report(call->routes->usage)->hunts[hunt->number].players <=
+           TEAM_CODES_PLAYERS_MAX;
 }
 
 static void add_page(const struct call *call, const struct hunt *hunt,

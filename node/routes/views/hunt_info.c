@@ -105,8 +105,8 @@ static void write_entry(struct json_text *text, const struct hunt *hunt, struct 
         json_text_add_bool(text, "listed", false);
 }
 
-/* Returns true once the ranges have reported all slots of `join.max` as used, which they do from
- * LEVEL_RETURNED_SLOTS on. It loops over the ranges, so a player's poll must not come here. */
+/* Returns true once the ranges have reported all slots of `join.max` as used. It loops over the
+ * ranges, so a player's poll must not come here. */
 static bool is_full(const struct routes *routes, const struct hunt *hunt)
 {
     int64_t slots = hunt_quota_pool(hunt);

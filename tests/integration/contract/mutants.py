@@ -17,19 +17,18 @@ OPTIONAL = {
     "boards", "snapshot", "last_backup_ms", "purge_epoch",                 # backups
     "why", "resumes_ms", "paused_since_ms", "message", "frozen_at", "delay_ms",  # what organisers do
     "behind_since_ms",                                                     # without a majority
-    "first_epoch",                                                         # from level 4
-    "misses", "wrong_codes",                                               # from level 7
-    "listed", "instance", "placeless",                                     # from level 8
-    "remaining", "titles", "places", "display", "by_answer", "late_ms",    # from level 10
+    "first_epoch",
+    "listed", "instance", "placeless",
+    "remaining", "titles", "places", "display", "by_answer", "late_ms",
     "title_hidden",
-    "step", "codeless", "preloaded", "alt", "scan", "seen_ms",            # from release 0.5.0
-    "decisions", "show_reason", "emblems",                                 # from release 0.6.0
-    "photos_mib",                                                          # from level 13
-    "role",                                                                # from level 12
+    "step", "codeless", "preloaded", "alt", "scan", "seen_ms",
+    "decisions", "show_reason", "emblems",
+    "photos_mib",
+    "role",
     "question", "picture", "area", "language", "look", "map", "bounds", "tiles",
     "colour", "logo", "welcome", "farewell", "teams", "route", "last", "starts", "one_of", "rename",
     "more",                                                                # events
-    "args",                                                                # not from older nodes
+    "args",
     "why", "voided", "banned", "reason", "by", "withdrawn",                # an organiser's hand
 }
 

@@ -89,21 +89,6 @@ def desk_tokens_are_ended(contract):
     contract.refused("DELETE", target, 401, "unauthorized", [PUBLIC], node=contract.small)
 
 
-def level_12_has_only_the_codes_of_hunts(contract):
-    desk = [bearer(post(contract, HUNT + "/desk", 200)["token"])]
-    with Node(ranges=1, level=12) as node:
-        contract.put(FILE, node)
-        card = card_of(contract, join(contract, "desks", 200, node=node), node)
-        expect(set(card), {"player", "token"})
-        expect(post(contract, "/v1/enter", 200, node, code=JOIN_CODE), {"hunts": ["desks"]})
-        expect(post(contract, HUNT + "/name-check", 200, node, code=JOIN_CODE, name="Owls"), {"taken": False})
-        post(contract, HUNT + "/desk", 501, node)
-        contract.refused("DELETE", HUNT + "/desk", 501, "not_supported", node=node)
-        post(contract, HUNT + "/join", 501, node, token=card["token"])
-        contract.get(HUNT + "/awards?voucher=00000000", 501, node=node)
-        contract.get(f"{HUNT}/players/{card['player']}/corrections", 401, desk, node)
-
-
 def wrong_codes_are_limited(contract):
     def guess(target, **members):
         answer = send(node, "POST", target, [JSON], json.dumps({"code": "0000-0000-0000", **members}).encode())

@@ -50,15 +50,6 @@ def bad_answers_are_rejected_by_the_node_and_the_description(contract):
         assert contract.description.faults({"$ref": "#/components/schemas/HuntRequest"}, body), members
 
 
-def answers_need_level_10(contract):
-    """The crowded node founded its cluster with the first level, and has the hunt `walls`."""
-    request = contract.messages.HuntRequest(hunt="walls")
-    request.claims.add(player=uuid.UUID(player(1)).bytes, seq=1, treasure="a", answer="a")
-    problem = contract.refused("POST", "/hunt", 501, "not_supported", [PROTOBUF], request.SerializeToString(),
-                               contract.crowded)
-    expect(problem.value["field"], "claims[0].answer")
-
-
 def titles_and_display_content_are_shown(contract):
     base = "/v1/hunts/zoo/"
     page = contract.get(base + "players/%s?info=true" % player(3)).value

@@ -3,7 +3,7 @@
 import json
 import uuid
 
-from integration.contract.asking import JSON, PROTOBUF, SIMPLE, YAML, expect, now_ms, player
+from integration.contract.asking import PROTOBUF, YAML, expect, now_ms, player
 
 QUIZ = """
 hunt: quiz
@@ -46,14 +46,3 @@ def protobuf_has_them_too(contract):
                            placed=placed, time_ms=now_ms())
     answer = contract.ask("POST", "/hunt", 200, [PROTOBUF], request.SerializeToString())
     expect([one["outcome"] for one in answer.value["results"]], ["nothing", "found"])
-
-
-def older_nodes_read_no_codes(contract):
-    """The crowded node founded its cluster with the first level."""
-    node = contract.crowded
-    contract.refused("PUT", "/v1/hunts/quiz", 501, "not_supported", [YAML], QUIZ.encode(), node)
-    contract.ask("PUT", "/v1/hunts/walls", 200, [YAML], (SIMPLE % ("walls", "")).encode(), node)
-    claims = [coded(1, 1, "K7QX")]
-    for target, members in (("/hunt", {"hunt": "walls"}), ("/v1/hunts/walls/claims", {})):
-        contract.refused("POST", target, 501, "not_supported", [JSON],
-                         json.dumps({**members, "claims": claims}).encode(), node)

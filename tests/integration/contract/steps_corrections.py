@@ -3,7 +3,7 @@
 import json
 
 from harness import Node, send, wait_until
-from integration.contract.asking import BACKEND, GZIP, JSON, SIMPLE, TOKEN, YAML, claim, expect, now_ms, player
+from integration.contract.asking import BACKEND, GZIP, JSON, SIMPLE, TOKEN, claim, expect, now_ms, player
 from integration.contract.steps_teams import bearer
 
 LONGEST_TEXTS = {"reason": "x" * 200, "by": "\U0001F525" * 40}
@@ -95,18 +95,6 @@ def what_was_done_is_told(contract):
     contract.refused("GET", told.replace("hand", "none"), 404, "unknown_hunt")
     contract.refused("GET", told, 401, "unauthorized", [("Authorization", "Bearer sesam")], node=contract.small)
     contract.refused("GET", told, 403, "admin_only", [("Authorization", "Bearer " + BACKEND)], node=contract.small)
-    contract.refused("GET", told, 501, "not_supported", node=contract.crowded)
-
-
-def older_nodes_hold_it_back(contract):
-    """The crowded node founded its cluster with the first level."""
-    node = contract.crowded
-    contract.ask("PUT", "/v1/hunts/hand", 200, [YAML], (SIMPLE % ("hand", "")).encode(), node)
-    for method, path in PATHS:
-        said = b'{"points":1}' if path.startswith("/adj") and method == "PUT" else b"{}"
-        contract.refused(method, PLAYERS + player(1) + path, 501, "not_supported", [JSON], said, node)
-    contract.refused("GET", "/v1/hunts/hand/wrong-answers", 501, "not_supported", node=node)
-    contract.refused("GET", f"{PLAYERS}{player(1)}/solutions", 501, "not_supported", node=node)
 
 
 def ban_until_refused(contract, target, headers, node):
@@ -137,13 +125,12 @@ def an_organiser_runs_out_of_corrections(contract):
         contract.ask("DELETE", target, 200, [organiser], node=node)
 
 
-def a_full_range_rejects_bans_only_below_level_12(contract):
+def a_full_range_still_takes_bans(contract):
     period = json.dumps({"joined_from_ms": 0, "joined_to_ms": 2 * now_ms(), **LONGEST_TEXTS})
-    for level, status in ((11, 409), (None, 200)):
-        with Node(ranges=1, players_max=10, level=level) as node:
-            contract.put(SIMPLE % ("hand", ""), node)
-            for number in (1, 2, 3):
-                expect(contract.outcome("hand", claim(number, 1, 0), node=node), "found")
-            ban_until_refused(contract, PLAYERS + player(1) + "/ban", [], node)
-            order(contract, "PUT", PLAYERS + player(2) + "/ban", status, LONGEST_TEXTS, node)
-            contract.ask("POST", "/v1/hunts/hand/bans", status, [JSON], period.encode(), node)
+    with Node(ranges=1, players_max=10) as node:
+        contract.put(SIMPLE % ("hand", ""), node)
+        for number in (1, 2, 3):
+            expect(contract.outcome("hand", claim(number, 1, 0), node=node), "found")
+        ban_until_refused(contract, PLAYERS + player(1) + "/ban", [], node)
+        order(contract, "PUT", PLAYERS + player(2) + "/ban", 200, LONGEST_TEXTS, node)
+        contract.ask("POST", "/v1/hunts/hand/bans", 200, [JSON], period.encode(), node)

@@ -96,4 +96,3 @@ def what_is_wrong_is_refused(contract):
     contract.refused("GET", target, 403, "foreign_origin", [("Origin", "null")])
     gone = contract.refused("GET", target + "?cursor=00000000000000aa.1", 410, "cursor_gone")
     contract.get(target + "?cursor=" + gone.value["restart_cursor"])
-    contract.refused("GET", EVENTS % "hand", 501, "not_supported", node=contract.crowded)

@@ -109,4 +109,3 @@ def bad_periods_are_rejected(contract):
     rejected(404, "unknown_hunt", "/v1/hunts/none/bans")
     rejected(415, "unsupported_type", headers=[YAML])
     rejected(422, "out_of_range", joined_to_ms=1)
-    rejected(501, "not_supported", "/v1/hunts/hand/bans", node=contract.crowded)

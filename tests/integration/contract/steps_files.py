@@ -2,7 +2,6 @@
 
 import hashlib
 
-from harness import Node
 from integration.contract.asking import BACKEND, GZIP, ORIGIN, SIMPLE, TOKEN, expect, tag_of
 
 PNG = b"\x89PNG\r\n\x1a\n" + bytes(2000)
@@ -63,13 +62,6 @@ def bad_pictures_change_nothing(contract):
     contract.refused("GET", "/v1/hunts/none/files", 404, "unknown_hunt")
     expect(listed(contract, "quay"), [sha(PNG)])
     expect(contract.get(file_of("quay", PNG)).body, PNG)
-
-
-def pictures_need_level_10(contract):
-    with Node(level=9) as node:
-        for method, body in (("GET", None), ("PUT", PNG), ("DELETE", None)):
-            contract.refused(method, file_of("quay", PNG), 501, "not_supported", body=body, node=node)
-        contract.refused("GET", "/v1/hunts/quay/files", 501, "not_supported", node=node)
 
 
 def a_hunt_has_room_for_8_mib(contract):

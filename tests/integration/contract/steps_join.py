@@ -77,7 +77,6 @@ def a_new_token_ends_the_old_one(contract, anna, own):
     contract.refused("PUT", "/v1/hunts/club/players/%s/token" % player(1), 404, "unknown_player", empty)
     contract.refused("PUT", token, 403, "foreign_origin", [*empty, ("Origin", "null")])
     contract.refused("PUT", token, 401, "unauthorized", empty, node=contract.small)
-    contract.refused("PUT", token, 501, "not_supported", empty, node=contract.crowded)
 
 
 def who_may_not_come_in_is_told_why(contract):

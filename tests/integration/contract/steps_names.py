@@ -49,8 +49,6 @@ def bad_names_are_refused(contract):
     refused(404, "unknown_hunt", b'{"name":"Anna"}', target=name_of(1, "none"))
     refused(400, "malformed", b'{"name":"Anna"}', target="/v1/hunts/quay/players/1/name")
     refused(403, "foreign_origin", b'{"name":"Anna"}', [JSON, ("Origin", "null")])
-    # Older nodes would not understand it.
-    assert refused(501, "not_supported", b'{"name":"Anna"}', node=contract.crowded).value["level"]
     # A node with tokens, and with room for a player or two, who are there.
     right = ("Authorization", "Bearer " + BACKEND)
     tiny = name_of(1, "tiny")
@@ -78,7 +76,6 @@ def players_are_erased(contract):
     contract.refused("DELETE", "/v1/hunts/none/players/" + player(1), 404, "unknown_hunt")
     contract.refused("DELETE", "/v1/hunts/quay/players/1", 400, "malformed")
     contract.refused("DELETE", target, 403, "foreign_origin", [("Origin", "null")])
-    contract.refused("DELETE", target, 501, "not_supported", node=contract.crowded)
     contract.refused("DELETE", target, 401, "unauthorized", node=contract.small)
     a_pending_claim_is_settled_first(contract)
 

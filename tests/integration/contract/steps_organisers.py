@@ -63,11 +63,10 @@ def the_tile_server_is_for_those_who_edit(contract):
     contract.refused("GET", "/v1/hunts/tiny/tiles", 403, "admin_only", [bearer(BACKEND)], node=contract.small)
 
 
-def organisers_need_level_11(contract):
-    """The admin token is not taken for an organiser's, whatever it starts with."""
-    with Node(level=10, token="o1." + TOKEN) as node:
+def an_admin_token_may_look_like_an_organisers(contract):
+    with Node(ranges=1, token="o1." + TOKEN) as node:
         admin = [JSON, bearer("o1." + TOKEN)]
         contract.put(SIMPLE % ("school", "join: { code: HAFEN, max: 30 }\n"), node, admin[1:])
+        contract.refused("GET", SCHOOL, 404, "no_organiser", admin, node=node)
         for method, body in METHODS:
-            contract.refused(method, SCHOOL, 501, "not_supported", admin, body, node)
             contract.refused(method, SCHOOL, 401, "unauthorized", [JSON, bearer("o1." + 43 * "A")], body, node)

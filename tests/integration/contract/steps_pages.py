@@ -187,14 +187,13 @@ def settings_are_shown_and_changed(contract):
     contract.refused("PATCH", target, 400, "wrong_type", [JSON], b'{"preferred_zone":7}')
     contract.refused("PATCH", target, 415, "unsupported_type", [YAML], b"players_max: 1")
     contract.refused("PATCH", target, 403, "foreign_origin", [("Origin", "null")], b"")
-    contract.refused("PATCH", target, 501, "not_supported", [JSON], b"{}", contract.crowded)
 
 
 def the_level_rises_when_told_to(contract):
-    """The crowded node founded its cluster with the first level."""
+    """The crowded node founded its cluster at the previous release's level."""
     level, node = "/v1/cluster/level", contract.crowded
     newest = int(re.search(r"level (\d+)", run("cairnd", "--version", code=0).stdout)[1])
-    expect(contract.get(level).value, {"level": newest, "known": newest, "held": False})
+    expect(contract.get(level).value, {"level": newest, "known": newest, "migrating": False, "held": False})
     contract.refused("POST", level + "/raise", 409, "newest_level", body=b"")
     contract.refused("POST", level + "/hold?minutes=0", 422, "out_of_range", body=b"")
     contract.refused("POST", level + "/hold?minutes=x", 400, "malformed", body=b"")
@@ -203,17 +202,8 @@ def the_level_rises_when_told_to(contract):
         contract.refused("POST", target, 400, "malformed", body=b"{}")
         contract.refused("POST", target, 403, "foreign_origin", [("Origin", "null")], b"")
 
-    for method, target in (("POST", "n1/drain"), ("DELETE", "n1/drain"), ("DELETE", "n1")):
-        contract.refused(method, "/v1/cluster/nodes/" + target, 501, "not_supported",
-                         body=b"" if method == "POST" else None, node=node)
-    contract.refused("POST", "/v1/backup?epoch=1", 501, "not_supported", body=b"", node=node)
-    for target in ("players", "treasures/gate/finders"):
-        contract.refused("GET", "/v1/hunts/quay/" + target, 501, "not_supported", node=node)
-    for method, target, body in (("PUT", "/pause", b""), ("DELETE", "/pause", None), ("DELETE", "", None),
-                                 ("PUT", "/message", b""), ("DELETE", "/message", None)):
-        contract.refused(method, "/v1/hunts/any" + target, 501, "not_supported", body=body, node=node)
     waits = contract.get(level, node=node).value
-    expect((waits["level"], waits["next"], waits["waits_for"]), (1, 2, "rest"))
+    expect((waits["level"], waits["next"], waits["waits_for"]), (newest - 1, newest, "rest"))
     assert waits["until_ms"] > 1000 * time.time(), waits
     held = contract.ask("POST", level + "/hold?minutes=5", 200, [], b"", node).value
     expect((held["held"], held["waits_for"]), (True, "operator"))

@@ -67,17 +67,3 @@ def photos_need_a_store(contract: Contract) -> None:
         contract.refused("PUT", "/v1/hunts/safari", 409, "photo_store", [YAML], (FILE % "safari").encode(), node)
         contract.put(SIMPLE % ("safari", ""), node)
         contract.refused("GET", f"{PHOTOS}/{UNKNOWN}", 503, "photos_unavailable", node=node)
-
-
-def photos_need_level_13(contract: Contract) -> None:
-    with Node(level=12) as node:
-        contract.put(SIMPLE % ("safari", "join: { code: %s, max: 1 }\n" % CODE), node)
-        phone, organiser = join(node, "safari", CODE), "/v1/hunts/safari/organiser"
-        claims = {"claims": [phone.claim_of("a", "A" * 54 + "E" + "A" * 25, 1)]}
-        for method, target, headers, body in (
-                ("GET", PHOTOS, [], None), ("GET", f"{PHOTOS}/{UNKNOWN}", [], None),
-                ("POST", phone.target("a"), [OCTETS, bearer(phone.token)], new_body()),
-                ("POST", "/v1/hunts/safari/claims", [JSON, bearer(phone.token)], json.dumps(claims).encode()),
-                ("PUT", organiser, [JSON], b'{"players_max":1,"photos_mib":1}')):
-            contract.refused(method, target, 501, "not_supported", headers, body, node)
-        assert "photos_mib" not in contract.ask("PUT", organiser, 200, [JSON], b'{"players_max":1}', node).value

@@ -15,11 +15,9 @@ def body(**members):
 def a_draft_is_played_and_not_stored(contract):
     claims = [answered(1, 1, treasure="cage", answer="ÉLÉPHANT !"),
               answered(1, 2, treasure="oak", answer="Gland", lat=45.78, lon=4.85)]
-    # The crowded node's cluster is at the first level.
-    for node in (contract.node, contract.crowded):
-        played = contract.ask("POST", PATH, 200, [JSON], body(claims=claims), node).value
-        expect([one["outcome"] for one in played["results"]], ["found", "pending"])
-        expect((played["player"]["won"], played["info"]["display"]["language"]), (["oak"], "fr"))
+    played = contract.ask("POST", PATH, 200, [JSON], body(claims=claims)).value
+    expect([one["outcome"] for one in played["results"]], ["found", "pending"])
+    expect((played["player"]["won"], played["info"]["display"]["language"]), (["oak"], "fr"))
     contract.refused("GET", "/v1/hunts/draft/info", 404, "unknown_hunt")
 
 

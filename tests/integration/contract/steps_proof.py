@@ -25,10 +25,8 @@ def winners_and_receipts_are_signed(contract):
 def what_cannot_be_proved_is_refused(contract):
     for target in ("/v1/hunts/%s/proof", "/v1/hunts/%s/proof/key"):
         contract.refused("GET", target % "none", 404, "unknown_hunt")
-        contract.refused("GET", target % "hand", 501, "not_supported", node=contract.crowded)
     own = "/v1/hunts/quay/players/%s/actions/%d/proof"
     contract.refused("GET", own % (player(1), 999999), 404, "not_judged")
-    contract.refused("GET", (own % (player(1), 1)).replace("quay", "hand"), 501, "not_supported", node=contract.crowded)
     contract.refused("GET", own % (player(3), 10), 410, "receipt_gone")
     contract.refused("GET", own % (player(1), 0), 422, "out_of_range")
     contract.refused("GET", "/v1/hunts/sealed/players/%s/actions/1/proof" % player(1), 403, "frozen",

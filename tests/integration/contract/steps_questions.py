@@ -3,7 +3,7 @@
 import json
 import uuid
 
-from harness import Node, insist, wait_until
+from harness import insist, wait_until
 from integration.contract.asking import (BACKEND, GZIP, JSON, PROTOBUF, SIMPLE, YAML, claim, expect, now_ms, player,
                                          tag_of)
 from integration.contract.steps_answers import answered
@@ -204,10 +204,6 @@ def a_prize_is_given_to_a_player_who_came_late(contract):
     contract.put(EXAM.replace("hunt: exam", "hunt: heirs"))
     expect(contract.ask("PUT", target, 200, [JSON], gift).value["outcome"], "pending")
     expect(contract.get(base + "treasures/cup/finders").value["finders"][-1]["how"], "granted")
-    with Node(ranges=1, level=13) as node:
-        contract.put(EXAM.replace("hunt: exam", "hunt: heirs"), node)
-        contract.refused("GET", sold_out, 501, "not_supported", node=node)
-        contract.refused("PUT", target, 501, "not_supported", [JSON], gift, node)
 
 
 def a_question_asks_for_a_number_in_both_encodings(contract):

@@ -17,6 +17,7 @@ CODES_NOT_PROVOKED = {
     "no_memory": "memory does not run out here",
     "not_ready": "a node that says ready is",
     "not_settled": "an epoch is settled soon: tests/unit/node/routes/test_routes_pages.c",
+    "not_supported": "nothing needs the newest level: tests/unit/node/routes/test_routes_levels.c",
     "overloaded": "50 000 actions waiting: tests/unit/node/routes/test_routes.c",
     "ranges_unavailable": "a sole node has all ranges",
     "unavailable": "a request that is not known to be judged: tests/unit/node/routes/test_routes.c",
@@ -25,7 +26,7 @@ CODES_NOT_PROVOKED = {
 OUTCOMES_NOT_PROVOKED = {
     "unavailable": "as above",
 }
-# Of `unknown`, and of a cluster with older nodes (tests/unit/node/routes/test_routes_versions.c).
+# Of `unknown`, and of `not_supported`.
 STATUSES_NOT_PROVOKED = {(name, status, *media)
                          for name, status in (("putHunt", "504"), ("putHunt", "501"), ("putName", "504"))
                          for media in ((), ("application/problem+json",))}

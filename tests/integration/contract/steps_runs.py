@@ -1,6 +1,5 @@
 """Running a hunt again. test_rerun.py follows what it does to a whole cluster."""
 
-from harness import Node
 from integration.contract.asking import BACKEND, SIMPLE, expect
 from integration.contract.steps_teams import PUBLIC, bearer
 
@@ -31,6 +30,3 @@ def bad_requests_start_no_run(contract):
     contract.refused("POST", RUNS, 401, "unauthorized", [PUBLIC], b"", contract.small)
     contract.refused("POST", RUNS, 403, "admin_only", [bearer(BACKEND)], b"", contract.small)
     expect(condition(contract), before)
-    with Node(level=11) as node:
-        refusal = contract.refused("POST", RUNS, 501, "not_supported", before, b"", node).value
-        assert "running a hunt again" in refusal["detail"] and "level 12" in refusal["detail"], refusal

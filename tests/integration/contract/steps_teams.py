@@ -62,15 +62,6 @@ def teams_are_created_and_reprinted_at_any_node(contract):
                      node=first)
 
 
-def older_nodes_keep_a_closed_hunt_closed(contract):
-    with Node(ranges=1, level=9) as node:
-        contract.put(SIMPLE % ("cup", "join: { code: HAFEN }\n"), node)
-        join(contract, "cup", 200, node=node)
-        contract.put(SIMPLE % ("cup", "join: { code: HAFEN, closed: true }\n"), node)
-        wait_until("joining to close", lambda: "join_closed" in contract.get("/v1/hunts", node=node).value["hunts"][0])
-        expect(join(contract, "cup", 501, node=node)["code"], "not_supported")
-
-
 def only_the_organiser_renames(contract):
     first, second = contract.pair
     contract.put(SIMPLE % ("named", "join: { code: HAFEN, rename: false }\n"), first)

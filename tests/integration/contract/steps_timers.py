@@ -3,7 +3,7 @@
 import json
 import uuid
 
-from harness import Node, wait_until
+from harness import wait_until
 from integration.contract.asking import BACKEND, JSON, PROTOBUF, SIMPLE, YAML, claim, expect, now_ms, player
 from integration.contract.steps_answers import answered
 from integration.contract.steps_teams import bearer
@@ -106,10 +106,3 @@ def bad_repairs_and_divisions_are_rejected(contract):
         contract.refused("PUT", target, 415, "unsupported_type", [YAML], body)
         contract.refused("PUT", target, 401, "unauthorized", [JSON], body, contract.small)
         contract.refused("PUT", target, 403, "admin_only", [JSON, bearer(BACKEND)], body, contract.small)
-
-
-def repairs_and_divisions_need_level_14(contract):
-    with Node(ranges=1, level=13) as node:
-        contract.put(SIMPLE % ("race", ""), node)
-        for path, body in BODIES.items():
-            contract.refused("PUT", page(1) + path, 501, "not_supported", [JSON], body, node)

@@ -138,6 +138,7 @@ static void stage_carry_out(struct node *node, const struct effect *effect)
     case EFFECT_APPEND:
     case EFFECT_TRUNCATE:
     case EFFECT_DROP:
+    case EFFECT_MARK:
         node->wrote = true;
         return;
     case EFFECT_REPLY:
@@ -521,6 +522,7 @@ static char stage_name[] = "n1";
 static const char *stage_public = ""; /* http.public */
 static uint32_t stage_level;          /* the founding level; 0: the newest */
 static uint32_t stage_level_known;    /* the highest supported; 0: the newest */
+static uint32_t stage_level_marked;   /* the data directory's; 0: none */
 static uint32_t stage_readers;        /* limits.readers */
 static uint32_t stage_ranges = STAGE_RANGES;
 static uint32_t stage_body_bytes = UINT32_C(1) << 20; /* limits.body_bytes */
@@ -531,7 +533,8 @@ static struct cluster_config stage_config(uint64_t id)
                                     .seed = 1,
                                     .secret = {7},
                                     .tail_bytes_max = TAIL_BYTES_MAX,
-                                    .level_known = stage_level_known};
+                                    .level_known = stage_level_known,
+                                    .level_marked = stage_level_marked};
     config.self = (struct member){
         .id = id, .boot = 1, .http = "127.0.0.1:7801", .peer = "tcp://127.0.0.1:7901"};
     assert_int_equal(name_set(&config.self.name, stage_name, strlen(stage_name)), STATUS_OK);
@@ -575,10 +578,15 @@ static const char *stage_path_prefix = "";
 static unsigned stage_threads;  /* HTTP worker threads */
 static bool stage_was_prepared; /* the last request, by one of them */
 
+static const struct route_method *stage_row; /* replaces the route table; may be NULL */
+
 static void stage_handle(struct http_request *request, void *context)
 {
     stage_was_prepared = http_request_prepared(request) != NULL;
-    routes_handle(request, context);
+    if (stage_row != NULL)
+        routes_dispatch(&(struct call){.routes = context, .request = request, .method = stage_row});
+    else
+        routes_handle(request, context);
 }
 
 /* Founds a one-node cluster and starts its server. `token_file` may be ""; `cors` lists the allowed

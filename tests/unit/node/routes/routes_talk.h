@@ -111,15 +111,6 @@ static inline int open_stage(void **state)
     return 0;
 }
 
-/* The cluster is founded at level 1. */
-static inline int open_first_level_stage(void **state)
-{
-    stage_level = LEVEL_FIRST;
-    const int status = open_stage(state);
-    stage_level = 0;
-    return status;
-}
-
 /* Uploads the hunt "harbour" and waits until it is active. */
 static inline void play_harbour(struct stage *stage, const char *text)
 {

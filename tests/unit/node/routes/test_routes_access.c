@@ -806,69 +806,6 @@ TEST(a_desk_withdraws_nothing_unless_it_has_read_the_current_corrections)
     assert_problem(503, "no_leader", "");
 }
 
-/* --- Earlier levels --------------------------------------------------------------------------- */
-
-static int setup_at_level_12(void **state)
-{
-    stage_level = stage_level_known = LEVEL_DESK - 1;
-    const int failed = setup(state);
-    stage_level = stage_level_known = 0;
-    return failed;
-}
-
-/* A node of that release would treat a forwarded desk's request as the organiser's. */
-TEST_WITH(below_level_13_even_a_genuine_desk_token_opens_nothing, setup_at_level_12, teardown)
-{
-    char token[DESK_TOKEN_BYTES];
-    const struct desk_scope scope =
-        desk_scope_of(system_state_find_hunt(cluster_system(stage.node.cluster), "harbour"));
-    desk_token_write(token, routes_player_keys(&(struct call){.routes = stage.routes}), &scope,
-                     2 * STAGE_START_US / 1000);
-    const char *page = TEXT(PATH "/players/%s", team.player);
-    call_api("GET", page, TEXT(BEARER("%s"), token), NULL);
-    assert_problem(401, "unauthorized", "");
-    wake_after_s(4); /* the level may have risen */
-    call_api("GET", page, TEXT(BEARER("%s"), token), NULL);
-    assert_problem(503, "unavailable", "");
-}
-
-TEST_WITH(below_level_13_there_are_no_codes_searches_or_kept_teams, setup_at_level_12, teardown)
-{
-    assert_string_equal(team.code, "");
-    call_api("GET", PATH "/awards?voucher=00000000", NULL, NULL);
-    assert_problem(501, "not_supported", "voucher");
-    call_api("POST", PATH "/join", NULL, TEXT("{\"token\":\"%s\"}", team.token));
-    assert_problem(501, "not_supported", "token");
-}
-
-static int setup_before_versions(void **state)
-{
-    (void)state;
-    folder_make(store_folder, "access");
-    stage_level = stage_level_known = LEVEL_VERSIONS - 1;
-    open_clocked_stage();
-    stage_level = stage_level_known = 0;
-    return 0;
-}
-
-TEST_WITH(a_hunt_whose_only_upload_was_cancelled_is_unknown, setup_before_versions, teardown)
-{
-    add_silent_member(PEER);
-    fall_behind(0);
-    const int upload = begin_request("PUT", PATH, NULL, HARBOUR_JSON);
-    const struct hunt *hunt = system_state_find_hunt(cluster_system(stage.node.cluster), "harbour");
-    assert_non_null(hunt);
-    for (unsigned i = 0; !hunt_cancelled(hunt); i++) {
-        assert_true(i < PATIENCE);
-        fall_behind(0);
-        stage_turn(&stage);
-    }
-    finish_request(upload);
-    call(&stage, "PUT", PATH "/pause");
-    assert_problem(404, "unknown_hunt", "hunt");
-    assert_get_refused(&stage, PATH "/leaderboard", 404, "unknown_hunt", "hunt");
-}
-
 /* --- Photos ----------------------------------------------------------------------------------- */
 
 #define WITH_PHOTO HARBOUR "  - { id: owl, photo: true, points: 1 }\n"

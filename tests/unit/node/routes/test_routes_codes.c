@@ -125,32 +125,6 @@ TEST_WITH(a_dry_run_of_cards_alone_has_no_extent, open_stage, close_stage)
     assert_null(strstr(reply.body, "K7QX"));
 }
 
-/* A cluster whose level does not support codes. */
-static int open_third_level(void **state)
-{
-    stage_level = stage_level_known = 3;
-    const int status = open_stage(state);
-    stage_level = stage_level_known = 0;
-    return status;
-}
-
-TEST_WITH(codes_require_their_level, open_third_level, close_stage)
-{
-    struct stage *stage = *state;
-    put_hunt(stage, "/v1/hunts/harbour", HARBOUR);
-    assert_problem(501, "not_supported", "treasures");
-    json_t *root = parsed();
-    assert_int_equal(json_integer_value(json_object_get(json_object_get(root, "level"), "level")),
-                     3);
-    json_decref(root);
-    play_harbour(stage, "hunt: harbour\nplane: flat\ntreasures:\n"
-                        "  - { id: gate, at: { x: 0, y: 0 }, radius: 50, points: 1 }\n");
-    claim(stage, PLAYER, 1, CODED("K7QX"));
-    assert_problem(501, "not_supported", "claims[0].code");
-    claim(stage, PLAYER, 1, "\"x\":0,\"y\":0");
-    assert_outcome("found");
-}
-
 static int open_harbour(void **state)
 {
     return open_harbour_as(state, HARBOUR);

@@ -222,27 +222,3 @@ TEST(only_the_newest_corrections_are_listed)
     assert_says("\"corrections\":[{\"type\":\"adjusted\",\"key\":\"dog\",\"points\":7,");
     assert_says("\"earlier\":2}");
 }
-
-static int open_first_level(void **state)
-{
-    stage_level = stage_level_known = LEVEL_FIRST;
-    const int status = open_harbour(state);
-    stage_level = stage_level_known = 0;
-    return status;
-}
-
-TEST_WITH(corrections_require_their_level, open_first_level, close_stage)
-{
-    struct stage *stage = *state;
-    static const char *const paths[] = {PLAYERS PLAYER "/ban", PLAYERS PLAYER "/actions/1/void"};
-    claim_at(stage, PLAYER, 1, 0, 0);
-    for (size_t i = 0; i < 2; i++) {
-        change(stage, "PUT", paths[i], "");
-        assert_problem(501, "not_supported", "");
-        assert_says("\"level\":{\"level\":1,");
-    }
-    change(stage, "PUT", PLAYERS PLAYER "/adjustments/k", "{\"points\":1}");
-    assert_problem(501, "not_supported", "");
-    call(stage, "GET", PLAYERS PLAYER "/corrections");
-    assert_problem(501, "not_supported", "");
-}

@@ -291,24 +291,3 @@ TEST(only_a_correction_that_the_player_sees_accepts_show_reason)
     send_correction("PUT", "adjustments/dog", "\"points\":1,\"show_reason\":\"yes\"");
     assert_problem(400, "wrong_type", "show_reason");
 }
-
-static int setup_level_13(void **state)
-{
-    stage_level = stage_level_known = LEVEL_SHOW_REASON - 1;
-    const int status = setup(state);
-    stage_level = stage_level_known = 0;
-    return status;
-}
-
-TEST_WITH(level_13_has_decisions_but_shows_no_reason, setup_level_13, teardown)
-{
-    claim(1, "\"code\":\"GATE\"");
-    send_correction("PUT", "adjustments/dog", "\"points\":5," SHOWN("x"));
-    assert_problem(501, "not_supported", "show_reason");
-    send_correction("PUT", "actions/1/void", SHOWN("x"));
-    assert_problem(501, "not_supported", "show_reason");
-    send_correction("PUT", "finds/sum", SHOWN("x"));
-    assert_problem(501, "not_supported", "show_reason");
-    correct("PUT", "adjustments/dog", "\"points\":4,\"reason\":\"secret\",\"show_reason\":false");
-    assert_decisions("[{'points':4,'type':'adjusted'}]");
-}

@@ -3,6 +3,7 @@
  * checks the responses. */
 #include <yaml.h>
 
+#include "tests/unit/node/routes/routes_rows.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
 
@@ -208,39 +209,10 @@ static const struct expected_access {
     [ACCESS_UNTIL_FROZEN] = {"", 0, 0},
 };
 
-struct table_row {
-    const char *pattern;
-    const char *verb, *key; /* in HTTP, and in openapi.yaml */
-    const struct route_method *method;
-};
-
-/* Calls `check` for every row that has a handler. Fails if a row has no access rule. */
-static void for_each_row(struct stage *stage,
-                         void (*check)(struct stage *, const struct table_row *))
-{
-    size_t count;
-    const struct http_route *table = routes_table(&count);
-    for (size_t i = 0; i < count; i++) {
-        const struct table_row rows[] = {{table[i].pattern, "GET", "get", &table[i].get},
-                                         {table[i].pattern, "POST", "post", &table[i].post},
-                                         {table[i].pattern, "PUT", "put", &table[i].put},
-                                         {table[i].pattern, "PATCH", "patch", &table[i].patch},
-                                         {table[i].pattern, "DELETE", "delete", &table[i].remove}};
-        for (const struct table_row *row = rows; row < rows + sizeof rows / sizeof rows[0]; row++) {
-            if (row->method->handle == NULL)
-                continue;
-            if (row->method->access == ACCESS_UNSET)
-                fail_msg("%s %s has no .access", row->verb, row->pattern);
-            assert_in_range(row->method->access, 1,
-                            sizeof expected_access / sizeof expected_access[0] - 1);
-            check(stage, row);
-        }
-    }
-}
-
 static void check_described_access(struct stage *stage, const struct table_row *row)
 {
     char schemes[64] = "";
+    assert_in_range(row->method->access, 1, sizeof expected_access / sizeof expected_access[0] - 1);
     const yaml_node_t *operation = child(child(child(root(), "paths"), row->pattern), row->key);
     const yaml_node_t *security = find(operation, "security", strlen("security"));
     (void)stage;
@@ -266,30 +238,6 @@ static void check_described_access(struct stage *stage, const struct table_row *
 TEST(every_row_has_the_access_that_is_described)
 {
     for_each_row(NULL, check_described_access);
-}
-
-/* Sends a request without a body to the pattern, with its placeholders filled in. */
-static void call_row(struct stage *stage, const struct table_row *row, const char *hunt,
-                     const char *headers)
-{
-    char path[256] = "";
-    for (const char *at = row->pattern; *at == '/'; at += 1 + strcspn(at + 1, "/")) {
-        const char *text = strncmp(at, "/{hunt}", 7) == 0 ? hunt
-                           : strncmp(at, "/{player}", 9) == 0
-                               ? "00000000-0000-4000-8000-000000000001"
-                           : strncmp(at, "/{group}", 8) == 0 ? "none"
-                           : at[1] == '{'                    ? "1"
-                                                             : at + 1;
-        (void)snprintf(path + strlen(path), sizeof path - strlen(path), "/%.*s",
-                       (int)strcspn(text, "/"), text);
-    }
-    stage_call(stage,
-               &(struct client_request){.method = row->verb,
-                                        .path = path,
-                                        .headers = headers,
-                                        .type = "application/json",
-                                        .body = ""},
-               &reply);
 }
 
 static void assert_denial(const struct table_row *row, const char *caller, int expected)

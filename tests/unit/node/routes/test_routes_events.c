@@ -200,14 +200,3 @@ TEST(a_cursor_of_another_cluster_is_gone)
     assert_int_equal(json_array_size(json_object_get(page, "events")), HAPPENED);
     json_decref(page);
 }
-
-TEST(events_require_their_level)
-{
-    struct stage *stage = *state;
-    stage_close(stage);
-    stage_level = stage_level_known = 3;
-    stage_open(stage, stage_no_text);
-    play_harbour(stage, HARBOUR);
-    assert_get_refused(stage, PATH "/events", 501, "not_supported", "");
-    stage_level = stage_level_known = 0;
-}

@@ -38,7 +38,6 @@ static int end(void **state)
 {
     *state = stage;
     stage_ranges = STAGE_RANGES;
-    stage_level = stage_level_known = 0;
     return close_stage(state);
 }
 
@@ -306,20 +305,6 @@ TEST(an_erased_players_anonymous_id_gets_no_token)
     json_decref(root);
 }
 
-/* There, `cairnctl teams cards` cannot tell them from the others. */
-TEST(below_level_12_an_erased_player_gets_a_token)
-{
-    stage_level = stage_level_known = LEVEL_GRANTS - 1;
-    begin(HARBOUR(""));
-    const struct phone anna = join(1);
-    call_player_api("DELETE", anna.player, "", NULL, NULL);
-    json_t *root = get_json(stage, PATH "/events?types=erased");
-    const char *anonymous = text_of(json_array_get(json_object_get(root, "events"), 0), "player");
-    call_player_api("PUT", anonymous, "/token?keep=true", NULL, "");
-    assert_status(200);
-    json_decref(root);
-}
-
 /* The documented exception to idempotent retries. */
 TEST(a_claim_that_is_retried_after_an_erasure_is_a_new_players)
 {
@@ -328,28 +313,4 @@ TEST(a_claim_that_is_retried_after_an_erasure_is_a_new_players)
     call_player_api("DELETE", ANNA, "", NULL, NULL);
     claim_at(stage, ANNA, 1, 0, 0);
     assert_true(body_has("\"outcome\":\"found\"") && !body_has("\"replayed\":true"));
-}
-
-TEST(level_6_rejects_newer_features_and_keeps_its_own_behaviour)
-{
-    stage_level = stage_level_known = 6;
-    begin(HARBOUR(""));
-    put_hunt(stage, PATH, HARBOUR(", closed: true"));
-    assert_status(501);
-    put_hunt(stage, PATH, HARBOUR(", max: 5, reuse: true"));
-    assert_status(501);
-    put_hunt(stage, PATH, HARBOUR("") "max_speed: 3\nmax_speed_misses: true\n");
-    assert_status(501);
-    call_api("POST", PATH "/bans", NULL, "{\"joined_from_ms\":0,\"joined_to_ms\":5}");
-    assert_status(501);
-    call(stage, "GET", PATH "/players?order=misses");
-    assert_status(501);
-    const struct phone anna = join(1);
-    call_player_api("PUT", anna.player, "/name", NULL, "{\"name\":\"\"}");
-    call_player_api("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Anna\"}");
-    assert_status(200);
-    assert_true(last_joined_ms() > 0 && !body_has("misses"));
-    call_player_api("DELETE", anna.player, "", NULL, NULL);
-    get(stage, PATH "/events");
-    assert_true(body_has("\"events\":[]"));
 }

@@ -140,17 +140,6 @@ static int open_strangers(void **state)
     return 0;
 }
 
-static void say_to_core(struct stage *stage, const struct message *message)
-{
-    const struct cluster_event event = {
-        .kind = EVENT_MESSAGE,
-        .received = {.node = OTHER_NODE,
-                     .boot = BOOT,
-                     .stamp = hlc_from_us(stage->node.now.physical_us),
-                     .message = message}};
-    stage_step(&stage->node, &event);
-}
-
 /* The other node has announced RPC support. */
 static int open_pair(void **state)
 {
@@ -362,21 +351,6 @@ TEST(head_is_forwarded_as_get_and_has_no_body)
 TEST_WITH(a_peer_that_has_not_greeted_gets_no_request, open_strangers, close_pair)
 {
     struct stage *stage = *state;
-    end(stage, begin(stage, &(struct client_request){.method = "GET", .path = "/v1/hunts/a"}));
-    assert_problem(503, "no_leader", "");
-    assert_int_equal(frame_count, 0);
-}
-
-TEST(an_outdated_peer_gets_no_request)
-{
-    static const struct level_command none;
-    struct stage *stage = *state;
-    say_to_core(stage, &(struct message){.kind = MESSAGE_LEVEL,
-                                         .level = {.node = OTHER_NODE,
-                                                   .boot = BOOT,
-                                                   .known = LEVEL_SERVED_MIN - 1,
-                                                   .marked = LEVEL_FIRST,
-                                                   .command = &none}});
     end(stage, begin(stage, &(struct client_request){.method = "GET", .path = "/v1/hunts/a"}));
     assert_problem(503, "no_leader", "");
     assert_int_equal(frame_count, 0);
@@ -791,7 +765,6 @@ TEST(closing_the_server_releases_a_held_response)
     (void)close(fd);
 }
 
-/* An older node would pass the header on to its client. */
 TEST(a_response_has_the_system_index_only_on_request)
 {
     struct stage *stage = *state;

@@ -66,14 +66,6 @@ static int open_early(void **state)
     return open_harbour_as(state, FROZEN HARBOUR);
 }
 
-static int open_frozen_at_level_6(void **state)
-{
-    stage_level = stage_level_known = LEVEL_FROZEN_FIXED - 1;
-    (void)open_frozen(state);
-    stage_level = stage_level_known = 0;
-    return 0;
-}
-
 TEST_FIXTURE(open_frozen, close_stage);
 
 TEST(the_public_board_stays_as_of_the_freeze)
@@ -92,8 +84,6 @@ TEST(the_public_board_stays_as_of_the_freeze)
     assert_shows("\"epoch\":\"1790000009\"");
     assert_shows("\"score\":\"1\"");
 }
-
-TEST_AGAIN(the_public_board_stays_as_of_the_freeze, open_frozen_at_level_6, close_stage);
 
 TEST(later_epochs_are_forbidden_and_uncacheable)
 {
@@ -285,18 +275,6 @@ TEST_WITH(extending_moves_a_freeze_that_begins_during_the_pause, open_early, clo
     assert_shows("\"score\":\"1\"");
 }
 
-TEST_WITH(below_level_7_a_frozen_hunt_cannot_be_extended, open_frozen_at_level_6, close_stage)
-{
-    struct stage *stage = *state;
-    change(stage, "PUT", PATH "/pause");
-    pass_epochs(stage, 8);
-    call(stage, "DELETE", PATH "/pause?extend=true");
-    assert_problem(501, "not_supported", "extend");
-    change(stage, "DELETE", PATH "/pause");
-    pass_epochs(stage, 3);
-    assert_still_frozen(stage);
-}
-
 /* Uploads more versions than are kept, all of which take effect in the next epoch. */
 static void upload_burst(struct stage *stage, const char *text)
 {
@@ -318,8 +296,6 @@ TEST(a_burst_of_versions_reveals_nothing)
     pass_epochs(stage, 3);
     assert_still_frozen(stage);
 }
-
-TEST_AGAIN(a_burst_of_versions_reveals_nothing, open_frozen_at_level_6, close_stage);
 
 TEST(a_burst_does_not_evict_the_version_in_effect)
 {
@@ -476,26 +452,6 @@ TEST_WITH(an_award_voided_before_the_freeze_stays_voided, open_early, close_stag
     get_publicly(stage, PATH "/awards");
     assert_shows("frozen_epoch");
     assert_shows("\"voided\":true");
-}
-
-static int open_early_at_level_6(void **state)
-{
-    stage_level = stage_level_known = LEVEL_FROZEN_FIXED - 1;
-    (void)open_early(state);
-    stage_level = stage_level_known = 0;
-    return 0;
-}
-
-TEST_WITH(below_level_7_a_void_after_the_freeze_is_hidden, open_early_at_level_6, close_stage)
-{
-    struct stage *stage = *state;
-    claim_at(stage, PLAYER, 1, 200, 0);
-    pass_epochs(stage, 10);
-    change(stage, "PUT", PATH "/players/" PLAYER "/actions/1/void");
-    pass_epochs(stage, 3);
-    get_publicly(stage, PATH "/awards");
-    assert_shows(PLAYER);
-    assert_hides("voided");
 }
 
 /* The ordinary board of that epoch is still kept, and does not follow bans. */
@@ -733,15 +689,6 @@ TEST_WITH(a_rival_sees_the_supply_as_it_was, open_podium, close_stage)
     get_own_page(stage);
     assert_shows("\"supply_left\":0");
     assert_shows("\"rank\"");
-}
-
-TEST_WITH(below_level_7_a_rival_sees_no_supply, open_frozen_at_level_6, close_stage)
-{
-    struct stage *stage = *state;
-    play_harbour(stage, FROZEN JOIN HARBOUR);
-    get_own_page(stage);
-    assert_shows("\"rare\"");
-    assert_hides("supply_left");
 }
 
 TEST_WITH(no_treasure_is_listed_before_the_hunt_opens, open_stage, close_stage)

@@ -453,31 +453,8 @@ TEST(a_token_is_rejected_with_its_reason)
     assert_true(body_has("\"why\":\"other_hunt\""));
 }
 
-/* At this level, only its hunt's number keeps a token out of a later hunt with the same id. */
-static int open_joined_at_level_11(void **state)
-{
-    stage_level = stage_level_known = LEVEL_TOKEN_INSTANCE - 1;
-    (void)open_joined(state);
-    stage_level = stage_level_known = 0;
-    return 0;
-}
-
-TEST_AGAIN(a_token_is_rejected_with_its_reason, open_joined_at_level_11, close_stage);
-
-/* A node of that release could not verify a bound token. */
-TEST_WITH(below_level_12_a_token_is_not_bound_to_an_instance, open_joined_at_level_11, close_stage)
-{
-    struct stage *stage = *state;
-    struct player_token token;
-    const struct phone anna = enter(stage, KEY);
-    assert_int_equal(player_token_read(&token, anna.token), STATUS_OK);
-    assert_true(player_token_verify(routes_player_keys(&(struct call){.routes = stage->routes}),
-                                    &(struct name){"harbour"}, &token));
-    assert_int_equal(token.instance, 0);
-}
-
 /* Creates the hunt again under the same number, and lets the key join it. */
-static struct phone enter_next_creation(struct stage *stage)
+static void enter_next_creation(struct stage *stage)
 {
     call(stage, "DELETE", PATH);
     assert_status(200);
@@ -488,7 +465,6 @@ static struct phone enter_next_creation(struct stage *stage)
     const struct phone phone = enter(stage, KEY);
     claim(stage, phone.headers, phone.player, 1, 0);
     assert_true(body_has("found"));
-    return phone;
 }
 
 static void assert_opens_another_hunt(struct stage *stage, const struct phone *phone)
@@ -498,18 +474,10 @@ static void assert_opens_another_hunt(struct stage *stage, const struct phone *p
     assert_problem(401, "unauthorized", "");
 }
 
-TEST_WITH(a_token_lasts_through_an_upgrade_but_not_into_a_hunt_created_at_level_12, NULL,
-          close_stage)
+TEST(a_token_lasts_through_versions_but_not_into_a_hunt_with_the_same_id_and_number)
 {
-    stage_level = LEVEL_TOKEN_INSTANCE - 1;
-    (void)open_stage(state);
-    stage_level = 0;
     struct stage *stage = *state;
-    post(stage, "/v1/cluster/level/hold", "");
-    play_harbour(stage, JOINED);
     const struct phone first = enter(stage, KEY);
-    assert_int_equal(cluster_level(stage->node.cluster), LEVEL_TOKEN_INSTANCE - 1);
-    post(stage, "/v1/cluster/level/release", "");
     for (unsigned i = 1; i < HUNTS_MAX; i++) {
         char path[32], text[400];
         (void)snprintf(path, sizeof path, "/v1/hunts/h%u", i);
@@ -517,19 +485,12 @@ TEST_WITH(a_token_lasts_through_an_upgrade_but_not_into_a_hunt_created_at_level_
         put_hunt(stage, path, text);
         assert_status(200);
     }
-    assert_int_equal(cluster_level(stage->node.cluster), LEVEL_NEWEST);
     play_harbour(stage, "title: Edited\n" JOINED);
     claim(stage, first.headers, first.player, 1, 0);
     assert_true(body_has("found"));
 
-    const struct phone second = enter_next_creation(stage);
+    enter_next_creation(stage);
     assert_opens_another_hunt(stage, &first);
-    play_harbour(stage, "title: Edited\n" JOINED);
-    claim(stage, second.headers, second.player, 2, 100);
-    assert_true(body_has("found"));
-
-    (void)enter_next_creation(stage);
-    assert_opens_another_hunt(stage, &second);
 }
 
 static void get_around(struct stage *stage, const struct phone *phone)
@@ -543,14 +504,6 @@ static void get_around(struct stage *stage, const struct phone *phone)
 static int open_unlimited(void **state)
 {
     return open_harbour_as(state, "join: { code: HAFEN }\n" HARBOUR);
-}
-
-static int open_unlimited_at_level_7(void **state)
-{
-    stage_level = 7;
-    const int status = open_unlimited(state);
-    stage_level = 0;
-    return status;
 }
 
 TEST_WITH(neighbours_have_the_names_that_the_board_may_show, open_unlimited, close_stage)
@@ -578,6 +531,3 @@ TEST_WITH(neighbours_have_the_names_that_the_board_may_show, open_unlimited, clo
     for (size_t i = 0; i < 4; i++)
         assert_int_equal(body_has(names[i]), i == 0);
 }
-
-TEST_AGAIN(neighbours_have_the_names_that_the_board_may_show, open_unlimited_at_level_7,
-           close_stage);

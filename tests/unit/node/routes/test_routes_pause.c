@@ -262,13 +262,3 @@ TEST(a_command_that_a_new_run_overtakes_can_be_retried)
     stage_call(stage, &revocation, &reply);
     assert_status(200);
 }
-
-TEST_WITH(pause_and_resume_require_their_level, open_first_level_stage, close_stage)
-{
-    struct stage *stage = *state;
-    put_json(stage, PAUSE, "{}");
-    assert_problem(501, "not_supported", "");
-    assert_non_null(strstr(reply.body, "\"level\":{\"level\":1"));
-    call(stage, "DELETE", PAUSE);
-    assert_problem(501, "not_supported", "");
-}

@@ -270,80 +270,9 @@ TEST(a_preview_ignores_the_lobby_and_shows_tips_and_vouchers)
     assert_false(body_has("lobby") || body_has("Carry"));
 }
 
-#define FIFTY(more) HEAD JOIN "treasures: [{ id: sum, answers: 50, points: 1" more " }]\n"
-
-TEST(the_dry_run_recommends_auto_only_at_a_level_that_has_it)
+TEST(the_dry_run_recommends_auto_for_a_number)
 {
-    put_hunt(*state, PATH "?dry_run=true", FIFTY(""));
+    put_hunt(*state, PATH "?dry_run=true",
+             HEAD JOIN "treasures: [{ id: sum, answers: 50, points: 1 }]\n");
     assert_body_has("\"code\":\"match_recommended\"");
-
-    (void)close_stage(state);
-    stage_level = stage_level_known = LEVEL_QUESTIONS - 1;
-    (void)open_harbour_as(state, FIFTY(""));
-    stage_level = stage_level_known = 0;
-    put_hunt(*state, PATH "?dry_run=true", FIFTY(""));
-    assert_status(200);
-    assert_false(body_has("match_recommended"));
-    put_hunt(*state, PATH, FIFTY(", match: auto"));
-    assert_problem(501, "not_supported", "treasures");
-    assert_body_has("`match` requires cluster level 12");
-}
-
-TEST(below_its_level_an_answer_is_judged_by_its_code_and_the_rest_is_not_supported)
-{
-    (void)close_stage(state);
-    stage_level = stage_level_known = LEVEL_QUESTIONS - 1;
-    (void)open_harbour_as(state,
-                          HEAD JOIN "treasures: [{ id: sum, answers: ['50'], points: 1 }]\n");
-    stage_level = stage_level_known = 0;
-    struct stage *stage = *state;
-    struct phone anna = join(stage, 'a');
-    claim(stage, &anna, "\"treasure\":\"sum\",\"tip\":1");
-    assert_problem(501, "not_supported", "claims[0].tip");
-    claim(stage, &anna, "\"treasure\":\"sum\",\"skip\":true");
-    assert_problem(501, "not_supported", "claims[0].skip");
-    correct(stage, "PUT", &anna, "finds/sum", NULL);
-    assert_problem(501, "not_supported", "");
-    assert_get_refused(stage, PATH "/wrong-answers", 501, "not_supported", "");
-    claim(stage, &anna, "\"treasure\":\"sum\",\"answer\":\"5.0\"");
-    assert_body_has("\"outcome\":\"found\"");
-
-    /* Nodes of earlier releases would reject a list with the mark. */
-    call(stage, "DELETE", anna.page);
-    assert_status(200);
-    pass_epochs(stage, 3);
-    get(stage, PATH "/players");
-    assert_body_has("\"found\":[\"sum\"]");
-    assert_false(body_has("erased"));
-}
-
-#define SCANNED(keys) HEAD JOIN "treasures: [{ id: sum, answers: ['50'], points: 1, " keys " }]\n"
-
-TEST(level_12_has_no_newer_display_key_late_answer_last_contact_or_solution)
-{
-    (void)close_stage(state);
-    stage_level = stage_level_known = LEVEL_QUESTIONS;
-    (void)open_harbour_as(state, SCANNED("question: '\"scan\": or \"alt\":?'"));
-    stage_level = stage_level_known = 0;
-    struct stage *stage = *state;
-    put_hunt(stage, PATH "?dry_run=true", SCANNED("scan: S"));
-    assert_problem(501, "not_supported", "treasures");
-    assert_body_has("`scan` requires cluster level 13");
-    put_hunt(stage, PATH, SCANNED("alt: A"));
-    assert_problem(501, "not_supported", "treasures");
-    put_hunt(stage, PATH, SCANNED("link: 'https://example.org'"));
-    assert_problem(501, "not_supported", "treasures");
-    put_hunt(stage, PATH, "look: { privacy: 'https://example.org' }\n" SCANNED("title: A"));
-    assert_problem(501, "not_supported", "look.privacy");
-    put_hunt(stage, PATH, "solutions: 0123456789abcdef\n" SCANNED("title: A"));
-    assert_problem(501, "not_supported", "solutions");
-    assert_get_refused(stage, PATH "/wrong-answers?late=true", 501, "not_supported", "late");
-    struct phone anna = join(stage, 'a');
-    correct(stage, "GET", &anna, "solutions", NULL);
-    assert_problem(501, "not_supported", "");
-    read_as(stage, anna.page, anna.headers);
-    pass_epochs(stage, 3);
-    get(stage, PATH "/players");
-    assert_body_has(anna.player);
-    assert_false(body_has("seen_ms"));
 }

@@ -150,17 +150,6 @@ TEST(all_files_of_a_release_have_one_tag)
     assert_true(has("\r\nContent-Security-Policy: "));
 }
 
-TEST(the_icon_has_a_tag_of_its_own)
-{
-    char page[64];
-    char icon[64];
-    get(*state, "/play/harbour");
-    copy_etag(page);
-    get(*state, "/pages/icon.svg");
-    copy_etag(icon);
-    assert_string_not_equal(page, icon);
-}
-
 TEST(only_documents_and_the_worker_carry_the_policy)
 {
     static const char *const with[] = {"/pages/play.html", "/pages/icon.svg",

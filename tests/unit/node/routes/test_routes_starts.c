@@ -105,28 +105,3 @@ TEST(an_id_overrides_its_hashed_entry)
     assert_starts_at(stage, LAST, "gate");
     assert_starts_at(stage, PLAYER, "zoo");
 }
-
-static int open_at_level_11(void **state)
-{
-    stage_level = LEVEL_HASHED_STARTS - 1;
-    const int status = open_stage(state);
-    stage_level = 0;
-    return status;
-}
-
-TEST_WITH(an_earlier_erasure_takes_effect_at_level_12, open_at_level_11, close_stage)
-{
-    struct stage *stage = *state;
-    post(stage, "/v1/cluster/level/hold", "");
-    assert_status(200);
-    upload(stage, "application/yaml", HUNT(HASHED ": zoo"));
-    assert_problem(501, "not_supported", "route.starts");
-    play_harbour(stage, HUNT(PLAYER ": zoo"));
-    erase(stage, PLAYER);
-    get(stage, PATH);
-    assert_true(body_has(PLAYER));
-    post(stage, "/v1/cluster/level/release", "");
-    pass_epochs(stage, 20);
-    get(stage, PATH);
-    assert_true(body_has(HASHED) && !body_has(PLAYER));
-}

@@ -225,12 +225,11 @@ static int open_widest_harbour(void **state)
     return open_harbour_of(state, RANGES_MAX);
 }
 
+/* Request heads are too small for packed cursors. */
 static int open_wide_harbour_unpacked(void **state)
 {
-    stage_level = LEVEL_PACKED_CURSORS - 1;
-    stage_level_known = stage_level;
     const int failed = open_wide_harbour(state);
-    stage_level = stage_level_known = 0;
+    ((struct stage *)*state)->node.config.limits.header_bytes = 2048;
     return failed;
 }
 

@@ -237,19 +237,3 @@ TEST(a_hunt_that_reuses_id_and_number_is_another_instance)
     assert_int_not_equal(instance_now(stage), first);
     assert_int_equal(number_now(stage), number);
 }
-
-TEST_WITH(a_key_of_a_newer_level_is_not_supported_yet, open_first_level_stage, close_stage)
-{
-    struct stage *stage = *state;
-    put_hunt(stage, PATH, "timing: player\nclaim_ttl_ms: 60000\n" HUNT(1));
-    assert_problem(501, "not_supported", "timing");
-    json_t *root = parsed();
-    assert_int_equal(json_integer_value(json_object_get(json_object_get(root, "level"), "level")),
-                     LEVEL_FIRST);
-    json_decref(root);
-    /* Together with other errors, it is listed as one of them. */
-    put_hunt(stage, PATH, "timing: player\nclaim_ttl_ms: 60000\n" HUNT(-1));
-    assert_problem(422, "invalid_hunt", "");
-    put_hunt(stage, PATH, HUNT(1));
-    assert_status(200);
-}

@@ -134,19 +134,13 @@ TEST(forgotten_contacts_do_not_come_back_from_later_pages)
     assert_int_equal(contacts.list[0].node, 1);
 }
 
-TEST(a_program_before_level_6_can_read_and_rewrite_the_first_page)
+TEST(a_first_page_that_was_rewritten_alone_is_read_with_the_others)
 {
     struct scratch *scratch = *state;
     static const uint8_t moved[] = {1, 0, 0, 0, 0, 0, 0, 0, 1, 'b'};
     struct contacts contacts = {.count = 0};
-    uint8_t page[STORE_META_BYTES_MAX];
-    size_t bytes = 0;
     note_many(&contacts);
     put_and_load(scratch, &contacts);
-    assert_int_equal(store_get_meta(scratch->store, "contacts", page, sizeof page, &bytes),
-                     STATUS_OK);
-    assert_int_equal(bytes, 16 * sizeof moved);
-
     store_put_meta(scratch->store, "contacts", moved, sizeof moved);
     scratch_submit(scratch);
     assert_int_equal(contacts_load(&contacts, scratch->store), STATUS_OK);

@@ -22,7 +22,7 @@ TEST(a_boot_number_exceeds_both_the_time_and_the_previous_one)
     assert_true(identity_next_boot(first, NOW_US + 1000, 0) > first);
     /* The clock was set back, or was ahead at the previous boot. */
     assert_int_equal(first + 1, identity_next_boot(first, NOW_US - 5000000, 0));
-    /* Older releases counted from 1. */
+    /* Old directories counted their boots from 1. */
     assert_true(identity_next_boot(3, NOW_US, 0) > UINT64_C(1) << 60);
 }
 
