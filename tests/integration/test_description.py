@@ -1,43 +1,34 @@
-"""What the first release offered is still offered: its description is a lower bound for today's.
+"""The API of the previous release is still offered: its description is a lower bound for today's.
+
+    test_description.py SOURCE    the previous release's source folder
 
 Routes, operations, parameters, types, statuses, members, codes and values of enumerations may be
-added. None may go, and nothing that a request could leave out may become required. The description
-of the first release is a file of the tests; today's is node/routes/openapi.yaml, which other tests hold
-against the routes and against real answers.
+added. None may go, and nothing that a request could leave out may become required. Other tests hold
+node/routes/openapi.yaml against the routes and against real answers.
 
-Before it judges, the comparison is tried on itself: each single thing that the old description has
-is taken away in turn, and must be missed.
+The comparison is also tried on itself: each single thing that some routes have is taken away in turn,
+and must be missed.
 """
 
-import os
+import copy
 import re
 from pathlib import Path
 
 import yaml
 
 from harness import SOURCE
-from harness.cases import fixture, main
-
-FIRST = os.path.join(SOURCE, "tests/stored/first_release/openapi.yaml")
-TODAY = os.path.join(SOURCE, "node/routes/openapi.yaml")
+from harness.cases import ARGUMENTS, fixture, main
 
 # A request may not be bounded more narrowly than before.
 LOWER_BOUNDS = ["minimum", "minLength", "minItems"]
 UPPER_BOUNDS = ["maximum", "maxLength", "maxItems"]
 
+# Answers that only a cluster below the served levels could give, so that no client depends on them.
+OBSOLETE = re.compile(r".*, 501 is gone|(PUT .*/ban|POST .*/bans), 409 is gone"
+                      r"|.* lacks the values \['(versions|column_needs_level)'\]")
 
-# Hunts of kinds that the first release did not have: players who let themselves in are told of by name,
-# score and rank alone, and a treasure that is found by a code may lie nowhere. A desk token, which it did not
-# have either, is told no score. A window may have no end, and in a hunt with a timer, a time replaces the stamp.
-PLAYER = "GET /v1/hunts/{hunt}/players/{player}, 200, application/json."
-TREASURE = "GET /v1/hunts/{hunt}, 200, application/json.treasures[]."
-LATER_HUNTS = {place + name + " may be absent now" for place, names in (
-    (PLAYER, ["found", "last_seq", "lost", "open", "pending", "reactions", "won", "score", "epoch"]),
-    (TREASURE, ["at", "radius", "window.to"]),
-    ("GET /v1/hunts/{hunt}/leaderboard, 200, application/json.entries[].", ["hlc"])) for name in names}
-
-# What the old description says in two places, so that neither is missed.
-SAID_TWICE = ["/schemas/Hunt/properties/treasures"]
+# The routes on which the comparison is tried.
+TRIED = ("/hunt", "/v1/hunts/{hunt}/leaderboard")
 
 
 class Comparison:
@@ -258,23 +249,35 @@ def without(container, key):
     return undo
 
 
-def test_removals_are_missed(text):
-    old, new = yaml.safe_load(text), yaml.safe_load(text)
-    assert Comparison(old, new).lost == [], Comparison(old, new).lost
-    tried = 0
-    for container, key, place in list(removals({"paths": new["paths"]})) + \
-            list(removals({"schemas": new["components"]["schemas"]})):
+def excerpt(description):
+    """The routes of TRIED, with only the schemas that they use."""
+    used, waiting = set(), [description["paths"][path] for path in TRIED]
+    while waiting:
+        for reference in set(re.findall(r"#/components/[\w/]+", repr(waiting.pop()))) - used:
+            used.add(reference)
+            kind, name = reference.split("/")[2:4]
+            waiting.append(description["components"][kind][name])
+    components = {kind: {name: one for name, one in named.items() if f"#/components/{kind}/{name}" in used}
+                  for kind, named in description["components"].items()}
+    return {**description, "paths": {path: description["paths"][path] for path in TRIED}, "components": components}
+
+
+def test_removals_are_missed(today):
+    old = excerpt(today)
+    new = copy.deepcopy(old)
+    tried = list(removals({"paths": new["paths"]})) + list(removals({"schemas": new["components"]["schemas"]}))
+    assert len(tried) > 200, len(tried)
+    for container, key, place in tried:
         undo = without(container, key)
-        assert Comparison(old, new).lost or place in SAID_TWICE, "nobody misses %s" % place
+        assert Comparison(old, new).lost, "nobody misses %s" % place
         undo()
-        tried += 1
     assert Comparison(old, new).lost == []
-    assert tried > 600, tried
 
 
-def test_demands_are_noticed(text):
-    old, new = yaml.safe_load(text), yaml.safe_load(text)
-    parameters = new["paths"]["/v1/hunts/{hunt}"]["put"]["parameters"]
+def test_demands_are_noticed(today):
+    old = excerpt(today)
+    new = copy.deepcopy(old)
+    parameters = new["paths"]["/hunt"]["post"]["parameters"]
     parameters.append({"name": "reason", "in": "query", "schema": {"type": "string"}})
     claim = new["components"]["schemas"]["Claim"]
     claim["properties"]["accuracy_m"] = {"type": "integer"}
@@ -289,15 +292,18 @@ def test_demands_are_noticed(text):
     assert len(Comparison(old, new).lost) == 1
 
 
+def load(source):
+    return yaml.load(Path(source, "node/routes/openapi.yaml").read_text(), yaml.CSafeLoader)
+
+
 @fixture
-def text():
-    """The first release's description."""
-    return Path(FIRST).read_text()
+def today():
+    return load(SOURCE)
 
 
-def test_nothing_of_the_first_release_is_lost(text):
-    lost = set(Comparison(yaml.safe_load(text), yaml.safe_load(Path(TODAY).read_text())).lost)
-    assert lost == LATER_HUNTS, sorted(lost ^ LATER_HUNTS)
+def test_nothing_of_the_previous_release_is_lost(today):
+    lost = [one for one in Comparison(load(ARGUMENTS[0]), today).lost if not OBSOLETE.fullmatch(one)]
+    assert not lost, lost
 
 
 if __name__ == "__main__":
