@@ -12,7 +12,6 @@ import installation
 from host import Failure
 
 MARKER = ".cairn-chaos"
-RECORD = ("run.json", "history.jsonl")  # releases up to 0.3.0 leave no marker
 
 
 def default_parent() -> Path:
@@ -22,7 +21,7 @@ def default_parent() -> Path:
 
 
 def is_ours(folder: Path) -> bool:
-    return not folder.is_symlink() and ((folder / MARKER).exists() or all((folder / one).exists() for one in RECORD))
+    return not folder.is_symlink() and (folder / MARKER).exists()
 
 
 def has_failed(folder: Path) -> bool:

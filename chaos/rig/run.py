@@ -16,10 +16,9 @@ from faults import KINDS, MIX, greedy
 from faults.distances import Distances
 from faults.injector import Injector
 from host import Failure
-from judge.photos import PHOTOS_LEVEL
 from live.view import LiveView
 from play import safari
-from play.ageing import FULL_LEVEL, Ageing, Facts, differences, level_of
+from play.ageing import Ageing, Facts, differences
 from play.game import NOISE, Game, Rules
 from play.hunt import make_plain
 from play.hunt_file import HuntFile
@@ -84,7 +83,7 @@ class Run:
             "scenario": self.scenario.name, "title": self.scenario.title, "seed": self.options.seed,
             "command": installation.run_command(self.options.again),
             "again": self.options.again, **game.rules.settings, "hunt": game.hunt, "begun_us": game.begun_us,
-            "level": game.level, "healed_us": game.healed_us, "ended_us": now_us(), "late": game.late,
+            "healed_us": game.healed_us, "ended_us": now_us(), "late": game.late,
             "stuck": game.stuck, "orders_unknown": game.orders_unknown, "rallies": game.rallies,
             **({"hunt_file": game.rehearsal.record()} if game.rehearsal else {}),
             "clock_moved_ms": moved_ms(), **self.layout, **more},
@@ -109,7 +108,7 @@ class Run:
         nodes = cluster.members_now
         ageing = Ageing(nodes[0], self.facts)
         ageing.first_hunts()
-        if len(nodes) >= 3 and level_of(nodes[0]) >= FULL_LEVEL:
+        if len(nodes) >= 3:
             cluster.wait_even()
             cluster.replace_disk(nodes[1])
             nodes[1].wait_ready()
@@ -137,8 +136,6 @@ class Run:
 
     def _prepare_photos(self, cluster: Cluster, store: Store) -> safari.Safari:
         """Publishes their hunt."""
-        if (level := level_of(cluster.members_now[0])) < PHOTOS_LEVEL:
-            raise Failure(f"'photos 1' needs level {PHOTOS_LEVEL}, but the cluster is at level {level}")
         published = self._game(list(cluster.nodes), HUNT, self.scenario.settings).publish(safari.HUNT)
         return safari.Safari(lambda: [node for node in cluster.nodes if node.runs], store, published,
                              self.options.seed, bool(self.scenario.settings["deletions"]))
@@ -159,7 +156,7 @@ class Run:
         """Publishes the hunts."""
         cluster.wait_spread()
         game = self._game(list(cluster.nodes), HUNT, settings)
-        if "limits.readers" in cluster.nodes[0].settings and level_of(cluster.nodes[0]) >= FULL_LEVEL:
+        if "limits.readers" in cluster.nodes[0].settings:
             game.publish(open_hunt(greedy.HUNT, greedy.CODE))
         game.put_hunt(NOISE, 1)
         game.put_hunt(HUNT, settings["seconds"])

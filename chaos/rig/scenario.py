@@ -18,7 +18,6 @@ new). `joiners 3`: so many more nodes are there, and come in by the fault `join`
 `teams 1`: short team hunts are created, played and deleted meanwhile (play/rally.py).
 `contests 1`: so are short hunts whose supplies and closing times change (play/contest.py).
 `photos 1`: a photo hunt is played meanwhile (play/safari.py). `deletions 1`: the run then waits for its deletions.
-`release 3` is accepted, and has no effect: upgrades begin with release 0.5.0.
 `after NAME`: the scenario NAME of the same folder is played first, as a prelude on the same cluster.
 
 A fault is its kind, whom it hits (any, busiest, all, two, others, n2), and then, in seconds: `from`
@@ -40,7 +39,7 @@ SETTINGS = {"nodes": (1, NODES_MAX), "seconds": (8, 3600), "players": (1, 10000)
             "epoch_ms": (400, 60000), "ranges": (1, 64),
             "aged": (0, 1), "zones": (0, 1), "threads": (0, 64), "routes": (0, 1), "teams": (0, 1),
             "editor": (0, 1), "questions": (0, 1), "contests": (0, 1), "photos": (0, 1), "deletions": (0, 1),
-            "timers": (0, 1), "release": (1, 4)}
+            "timers": (0, 1)}
 WHOM = ("any", "busiest", "all", "two", "others", *(f"zone-{zone}" for zone in ZONES))
 RANDOM = "random"
 REQUIRED = "required"

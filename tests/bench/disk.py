@@ -42,7 +42,6 @@ SHORT = {"rate": 2000, "seconds": 3}
 REQUESTS = "cairn_http_request_duration_seconds"
 FSYNCS = "cairn_log_sync_duration_seconds"
 LEVEL0 = "cairn_store_level0_files"
-# Earlier releases lack these three.
 BUDGET = "cairn_disk_budget_bytes_per_second"
 BACKGROUND = "cairn_disk_background_bytes_total"
 TOO_SLOW = 'cairn_warning{cause="disk_slow"}'
@@ -145,7 +144,7 @@ class ThrottledNode(BenchNode):
     def reading(self) -> Reading:
         view = self.view()
         terms = {str(one["range"]): one.get("term", 0) for one in view["ranges"]}
-        terms["system"] = view.get("system", {}).get("term", 0)  # release 0.3.0 does not report it
+        terms["system"] = view["system"].get("term", 0)
         files = [[int(number, 16) for number in path.stem.split("-")]
                  for path in Path(self.data, "snapshots").glob("*.snapshot")]
         snapshots = {one["range"]: max((index for group, index in files if group == one["range"]), default=0)

@@ -99,7 +99,7 @@ class Mistakes(unittest.TestCase):
             self.assertIn(reason, why_unfound(hunt, hunt["treasures"][0], {"well"}))
 
     def test_missing_pictures_are_left_out_of_warnings_without_codes_too(self) -> None:
-        notes = [{"field": "look.logo", "detail": "is not uploaded"}, {"field": "rate", "detail": "is missing"}]
+        notes = [{"field": "look.logo", "code": "picture_missing"}, {"field": "rate", "code": "rate_missing"}]
         self.assertEqual(warnings_in({"notes": notes}), notes[1:])
 
 

@@ -118,7 +118,7 @@ def test_a_rejection_by_an_earlier_release_names_it(node, folder):
     run = Run(Scenario("mine"), Options(programs, Path(folder), 1, True, "", hunt_file=HuntFile(path, False)))
     server = Server("n1", node.http, None)
     server.program = programs.earlier
-    with TestCase().assertRaisesRegex(Failure, "(?s)newer.*The scenario mine begins with release 0.5.0"):
+    with TestCase().assertRaisesRegex(Failure, "(?s)newer.*The scenario mine begins with release 0.6.0"):
         run._parse_hunt_file(server, None)
 
 

@@ -98,7 +98,7 @@ def test_it_names_a_missing_tool_before_any_run_starts(user, prefix):
 
 def test_it_says_what_needs_root_or_a_checkout(user):
     assert "cannot inject partition: needs root" in user.run("cairn-chaos run partition-the-leader", NOT_RUN)
-    assert "needs cairnd of release 0.5.0" in user.run("cairn-chaos run rolling-upgrade", NOT_RUN, sudo=True)
+    assert "needs cairnd of release 0.6.0" in user.run("cairn-chaos run rolling-upgrade", NOT_RUN, sudo=True)
     assert "in a checkout" in user.run("cairn-chaos run rehearsal --forget 1", NOT_RUN)
     assert not os.listdir(user.folder)
 

@@ -52,7 +52,7 @@ def verdict_after(change, copies=1, **run):
     with_grants(rally)
     rally |= {"desk": desk(), "rerun": rerun()}
     change(rally, rally["teams"][1])
-    run = {**GOOD["run"], "teams": 1, "level": 12, "rallies": [rally] * copies, **run}
+    run = {**GOOD["run"], "teams": 1, "rallies": [rally] * copies, **run}
     return judge(Evidence(run, GOOD["history"], GOOD["pages"]))
 
 
@@ -141,12 +141,11 @@ class Rallies(unittest.TestCase):
         verdict = verdict_after(lambda rally, _: rally["rerun"].update(status=412, tries=2, version=None))
         self.assertEqual(verdict["verdict"], "held")
 
-    def test_a_run_without_grants_vouchers_or_reruns_is_inconclusive_from_level_12(self):
+    def test_a_run_without_grants_vouchers_or_reruns_is_inconclusive(self):
         for what, change in (("a grant", lambda rally, _: [one.pop("grants") for one in rally["teams"]]),
                              ("a voucher", lambda rally, _: rally.pop("desk")),
                              ("a second run", lambda rally, _: rally.pop("rerun"))):
             self.assertEqual(verdict_after(change)["proves_little"], [f"no team hunt had {what}"])
-            self.assertEqual(verdict_after(change, level=11)["verdict"], "held")
 
 
 class Verdicts(unittest.TestCase):

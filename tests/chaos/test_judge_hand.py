@@ -222,7 +222,7 @@ class Judge(unittest.TestCase):
         pages = [page for page in GOOD.pages if page["page"] not in ("erasure", "corrections", "hunts", "version")]
         verdict = judge(Evidence(run, GOOD.history, pages))
         self.assertEqual((verdict["verdict"], verdict["sentence"]), ("broken", "Service did not recover."))
-        self.assertLessEqual({"promise": "An acknowledged claim is never lost", "broken": 0, "checked": False,
+        self.assertLessEqual({"promise": "An acknowledged claim is never lost (G1)", "broken": 0, "checked": False,
                               "status": "not checked"}.items(), verdict["promises"][0].items())
 
     def test_each_broken_rule_is_found(self) -> None:
@@ -276,8 +276,7 @@ class Judge(unittest.TestCase):
         self.assertFalse(is_late(unban, "anna", unban["asked_us"] - 20000))
 
     @staticmethod
-    def frozen_findings(level: int, banned_epochs_ago: int | None, shown: slice, *faults: Json,
-                        missing: tuple[int, ...] = ()) -> list[str]:
+    def frozen_findings(banned_epochs_ago: int | None, shown: slice, missing: tuple[int, ...] = ()) -> list[str]:
         """A visitor sees part of the frozen board, whose first player may have been banned since."""
         hand, findings = Hand(Evidence(GOOD.run, [], []), Findings()), Findings()
         last = frozen.last_public_epoch(hand, 1 << 61, 1 << 61)
@@ -289,33 +288,25 @@ class Judge(unittest.TestCase):
             hlc = at_us - banned_epochs_ago * EPOCH_MS * 1000 << 12
             hand.corrections = [Correction("anna", 0, hlc, "banned", "", 0, 0)]
         public = [{**entry, "rank": rank} for rank, entry in enumerate(entries[shown], 1)]
-        run = {"level": level, "faults": faults}
-        frozen.check(hand, run, [{"node": "n1", "asked_us": at_us, "at_us": at_us, "body": {
+        frozen.check(hand, [{"node": "n1", "asked_us": at_us, "at_us": at_us, "body": {
             "status": 200, "known": last + 8, "answer": {**whole, "entries": public, "missing_ranges": missing}}}],
             {last: whole}, {"anna": 0, "bo": 1, "cleo": 1}, findings)
         return [one["promise"] for one in findings.examples]
 
     def test_a_banned_player_leaves_the_frozen_board(self) -> None:
         everybody, without_anna = slice(3), slice(1, 3)
-        self.assertEqual(self.frozen_findings(7, 5, without_anna), [])
-        self.assertEqual(self.frozen_findings(7, 5, everybody), ["exact"])
-        self.assertEqual(self.frozen_findings(7, 1, everybody), [])
-        self.assertEqual(self.frozen_findings(6, 5, everybody), [])
-
-    def test_the_frozen_board_begins_to_follow_when_the_level_rises(self) -> None:
-        for begun_us, undone_us, kept, left in ((0, 0, ["exact"], []), (0, 1 << 62, [], []),
-                                                (1 << 62, 1 << 62, [], ["same"])):
-            rise = {"kind": "raise-level", "effect": "seen", "begun_us": begun_us, "undone_us": undone_us}
-            self.assertEqual([self.frozen_findings(5, 5, shown, rise) for shown in (slice(3), slice(1, 3))], [kept, left])
+        self.assertEqual(self.frozen_findings(5, without_anna), [])
+        self.assertEqual(self.frozen_findings(5, everybody), ["exact"])
+        self.assertEqual(self.frozen_findings(1, everybody), [])
 
     def test_nobody_else_leaves_the_frozen_board(self) -> None:
-        self.assertEqual(self.frozen_findings(7, None, slice(1, 3)), ["same"])
-        self.assertEqual(self.frozen_findings(7, 5, slice(2, 3)), ["same"])
+        self.assertEqual(self.frozen_findings(None, slice(1, 3)), ["same"])
+        self.assertEqual(self.frozen_findings(5, slice(2, 3)), ["same"])
 
     def test_a_partial_frozen_board_lacks_only_the_players_of_its_missing_ranges(self) -> None:
-        self.assertEqual(self.frozen_findings(12, None, slice(1, 3), missing=(0,)), [])
-        self.assertEqual(self.frozen_findings(12, None, slice(1, 3), missing=(2,)), ["same"])
-        self.assertEqual(self.frozen_findings(12, 5, slice(3), missing=(2,)), ["exact"])
+        self.assertEqual(self.frozen_findings(None, slice(1, 3), missing=(0,)), [])
+        self.assertEqual(self.frozen_findings(None, slice(1, 3), missing=(2,)), ["same"])
+        self.assertEqual(self.frozen_findings(5, slice(3), missing=(2,)), ["exact"])
 
     def test_a_run_that_corrects_no_erased_player_proves_little(self) -> None:
         hand = Hand(GOOD, Findings())

@@ -144,7 +144,7 @@ def test_missing_builds_are_announced(machine):
     machine.programs = replace(CHECKOUT, planted=None, earlier=None)
     notices, refusal = machine.check("kill any from 3\ncrash-point any from 5\nupgrade any from 7")
     assert "crash-point: needs a cairnd with crash points" in notices and not refusal
-    assert "upgrade: needs cairnd of release 0.5.0" in notices
+    assert "upgrade: needs cairnd of release 0.6.0" in notices
 
 
 def test_a_run_that_can_only_be_inconclusive_does_not_start(machine):

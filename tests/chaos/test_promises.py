@@ -1,4 +1,4 @@
-"""The checks of P1 to P4 accept valid histories, and reject hand-made ones that violate a promise."""
+"""The checks of G3 and G4 accept valid histories, and reject hand-made ones that violate a promise."""
 
 import itertools
 import unittest
@@ -73,7 +73,7 @@ def board(epoch: int, *scorers: Json, final: bool = True, at_s: float = 0, **mor
 
 
 def evidence(*records: Json, **run: object) -> Evidence:
-    return Evidence({"hunt": version(1, 1), "epoch_ms": 1000, "ranges": RANGES, "level": 13, "faults": [], **run},
+    return Evidence({"hunt": version(1, 1), "epoch_ms": 1000, "ranges": RANGES, "faults": [], **run},
                     [one for one in records if "page" not in one], [one for one in records if "page" in one])
 
 
@@ -166,13 +166,6 @@ class Prizes(Case):
         self.accepts(*gone, *race(120, "sold_out"))
         self.rejects("earliest: .* sold_out, although only 3 of 5", *gone, *race(120, "sold_out", by=2))
         self.rejects("sold_out, although only 0 of 3", *race(50, "won", "won", "won", "sold_out"))
-
-    def test_below_level_13_the_lowest_supply_among_the_claims_decides(self) -> None:
-        late = [*publish(LOWERED, 98, [0]), *race(120, "won", "won")]
-        self.accepts(*late, level=12)
-        self.rejects("supply", *late, claim("cleo", 120.5, "lost", by=2, number=1), level=12)
-        rise = {"kind": "raise-level", "effect": "seen", "skipped": "", "begun_us": us(80), "undone_us": us(81)}
-        self.rejects("supply", *late, level=12, faults=[{**rise, "ended_us": us(81)}])
 
     def test_a_prize_is_passed_on_once_for_its_value_at_the_lost_claim(self) -> None:
         claims = race(50, "won", "won", "won", "lost")
@@ -268,10 +261,9 @@ class FinalBoards(Case):
 
     def test_a_pause_that_commits_after_the_end_neither_changes_a_board_nor_withdraws_the_flag(self) -> None:
         late = [order("pause", 203, tries=2, asked_s=198), board(201)]
-        self.accepts(*late, board(204), level=14)
-        self.rejects("differs in players", *late, board(204, players=6), level=14)
-        self.rejects("is not in epoch 204", *late, board(204, final=False), level=14)
-        self.accepts(*late, board(204, final=False), level=13)
+        self.accepts(*late, board(204))
+        self.rejects("differs in players", *late, board(204, players=6))
+        self.rejects("is not in epoch 204", *late, board(204, final=False))
 
     def test_a_partial_board_is_not_final(self) -> None:
         self.rejects("lacks a range", board(202, state="partial"))
@@ -281,9 +273,8 @@ class FinalBoards(Case):
             self.accepts(page("latecomer", 205, {"what": what, "status": 403, "answer": {"code": code}}))
             self.rejects(f"standings: .* {what}", page("latecomer", 205, {"what": what, "status": 200, "answer": {}}))
 
-    def test_level_12_does_not_promise_it_except_in_a_contest(self) -> None:
-        made = evidence(board(202), board(203, players=6), level=12)
-        self.assertEqual(violations(made), [])
+    def test_a_contest_is_held_to_it_too(self) -> None:
+        made = evidence(board(202), board(203, players=6))
         contest = {"hunt": made.run["hunt"], "history": [], "pages": made.pages}
         self.assertRegex(violations(Evidence(made.run, [], [], [contest]))[0], "differs in players")
 
@@ -352,8 +343,7 @@ class Progress(Case):
 
     def test_a_history_in_which_nothing_is_at_stake_exercises_nothing(self) -> None:
         self.assertEqual(coverage(FIND, *publish(LOWERED, 98), board(150, final=False)), promises.Coverage())
-        self.assertEqual(len(promises.Coverage().gaps(13)), 5)
-        self.assertEqual(len(promises.Coverage().gaps(14)), 6)
+        self.assertEqual(len(promises.Coverage().gaps()), 6)
 
     def test_what_exercised_each_promise_is_counted(self) -> None:
         winner, loser = race(100, "won", "lost")

@@ -69,8 +69,8 @@ class Command(unittest.TestCase):
         terminal, page = self.report(recording(), 0)
         self.assertEqual([page.class_of(tag="body"), page.class_of(id="check-once"), page.class_of(id="check-clock")],
                          ["passed", "passed", "not-exercised"])
-        self.assertRegex(terminal, r"(?m)^passed +A claim counts once: 432 retries$")
-        self.assertRegex(terminal, r"(?m)^not exercised +A bad clock affects only its own node: needs a node with")
+        self.assertRegex(terminal, r"(?m)^passed +A claim counts once \(G2\): 432 retries$")
+        self.assertRegex(terminal, r"(?m)^not exercised +A bad clock affects only its own node \(G7\): needs a node")
         self.assertNotIn("All checks passed", terminal + page.text)
         self.assertNotIn("without any answer", terminal + page.text)
 

@@ -24,7 +24,7 @@ class Model(Server):
     def __init__(self, stack, seed):
         super().__init__("n1", "", None)
         chance = random.Random(seed)
-        hunt = with_routes(make("chaos", BEGINS_MS, SECONDS, chance, 12), BEGINS_MS, SECONDS, chance)
+        hunt = with_routes(make("chaos", BEGINS_MS, SECONDS, chance), BEGINS_MS, SECONDS, chance)
         self.hunt = self.shown = with_questions(hunt) | DEFAULTS
         self.now_us, self.players, self.rulings = 1000 * BEGINS_MS, {}, []
         stack.enter_context(mock.patch.object(script, "now_us", lambda: self.now_us))

@@ -190,10 +190,10 @@ def test_a_hunt_that_is_kept_or_cannot_be_deleted_comes_with_a_command_that_work
 def test_a_hunt_of_somebody_else_is_never_deleted(cluster):
     service = service_of(cluster.urls[0], *cluster.credentials[1::2])
     late = TemporaryHunt(service, NEIGHBOUR)  # as if the other had appeared after the check
-    assert "already exists" in refusal(lambda: late.publish(make_plain(NEIGHBOUR, 1), level=12))
+    assert "already exists" in refusal(lambda: late.publish(make_plain(NEIGHBOUR, 1)))
     assert not late.may_exist
     replaced = TemporaryHunt(service, "twin")
-    replaced.publish({**make_plain("twin", 1), "title": "é" * 100}, level=12)
+    replaced.publish({**make_plain("twin", 1), "title": "é" * 100})
     assert cluster.ask("DELETE", "/v1/hunts/twin").status == 200
     wait_until("the twin", lambda: cluster.ask("PUT", "/v1/hunts/twin", make_plain("twin", 1)).status == 200)
     wait_until("it to be shown", lambda: service.page("/v1/hunts/twin/info"))

@@ -72,12 +72,11 @@ class CommandLine(unittest.TestCase):
             with self.assertRaises(SystemExit, msg=line), contextlib.redirect_stderr(io.StringIO()):
                 self.parse(line)
 
-    def test_options_that_do_not_apply_are_named_and_dropped(self):
+    def test_an_option_that_does_not_apply_is_named(self):
         for line, name in (("short --hunt park", "hunt"), ("--target a:1 --redis", "redis")):
-            with mock.patch.object(sys, "argv", ["cairn-chaos", "run", *line.split()]), \
-                    contextlib.redirect_stderr(io.StringIO()) as said:
-                self.assertFalse(getattr(arguments.parse(), name))
-            self.assertIn(f"--{name} has no effect", said.getvalue())
+            with self.assertRaises(SystemExit), contextlib.redirect_stderr(io.StringIO()) as said:
+                self.parse(line)
+            self.assertIn(f"--{name} cannot be used", said.getvalue())
 
 
 class Files(unittest.TestCase):
@@ -196,24 +195,22 @@ class Observed(unittest.TestCase):
 
 
 class Clocks(unittest.TestCase):
-    def measure(self, offset_ms, has_time):
+    def measure(self, offset_ms):
         now_ms = 1800000001234
 
         def page(path):
             nonlocal now_ms
             now_ms += 20
-            there_ms = now_ms - 10 + offset_ms
-            return {"epoch": str(there_ms // 10000), **({"time_ms": there_ms} if has_time else {})}
+            return {"time_ms": now_ms - 10 + offset_ms}
 
         service = mock.Mock(Service, page=page, wait=lambda what, condition: condition())
         with mock.patch.object(clock_offset, "now_us", lambda: now_ms * 1000), mock.patch("time.sleep"):
-            return clock_offset.measure_clock_offset_ms(service, 10000)
+            return clock_offset.measure_clock_offset_ms(service)
 
-    def test_the_offset_is_found_with_and_without_the_time_in_the_view(self):
-        for has_time in (True, False):
-            self.assertEqual(self.measure(5, has_time), 0)
-            for offset_ms in (400, -400, 7654321, -7654321):
-                self.assertAlmostEqual(self.measure(offset_ms, has_time), offset_ms, delta=clock_offset.PRECISION_MS)
+    def test_the_offset_is_found_unless_it_is_negligible(self):
+        self.assertEqual(self.measure(5), 0)
+        for offset_ms in (400, -400, 7654321, -7654321):
+            self.assertAlmostEqual(self.measure(offset_ms), offset_ms, delta=clock_offset.PRECISION_MS)
 
 
 class FinalReads(unittest.TestCase):
@@ -241,7 +238,7 @@ class FinalReads(unittest.TestCase):
 
 class LongRuns(unittest.TestCase):
     def test_the_hunt_of_an_hour_stays_within_the_limit_of_treasures(self):
-        self.assertLessEqual(len(make("long", 0, 3600, random.Random(1), 12)["treasures"]), 1024)
+        self.assertLessEqual(len(make("long", 0, 3600, random.Random(1))["treasures"]), 1024)
 
 
 if __name__ == "__main__":

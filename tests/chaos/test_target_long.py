@@ -1,4 +1,4 @@
-"""`cairn-chaos run --target` through longer outages, and with default settings. The argument is cairnd 0.3.0."""
+"""`cairn-chaos run --target` through longer outages, and with default settings. The argument is the previous cairnd."""
 
 import shutil
 from signal import SIGINT, SIGSTOP
@@ -18,7 +18,7 @@ def clock_off_by(seconds):
     return {"LD_PRELOAD": str(library), "FAKETIME": f"{seconds:+d}s", "FAKETIME_DONT_FAKE_MONOTONIC": "1"}
 
 
-def test_it_passes_a_rolling_restart_of_an_earlier_release_with_default_epochs_and_another_clock(stack, folder):
+def test_it_passes_a_rolling_restart_of_the_previous_release_with_default_epochs_and_another_clock(stack, folder):
     cluster = stack.enter_context(UserCluster(folder, environment=clock_off_by(-3333), program=ARGUMENTS[0],
                                               epoch_ms=10000))
     with cluster.rig("--target", ",".join(cluster.urls), *cluster.tokens, "--seconds", "15") as rig:

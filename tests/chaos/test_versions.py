@@ -47,7 +47,7 @@ def claim(player: str, number: int, at_s: float, judged_by: Json, **result: Any)
 
 
 def evidence(history: list[Json], orders: list[Json], pages: list[Json], **run: Any) -> Evidence:
-    return Evidence({"hunt": pages[0], "epoch_ms": 1000, "ranges": 2, "level": 12, "faults": [PARTITION], **run},
+    return Evidence({"hunt": pages[0], "epoch_ms": 1000, "ranges": 2, "faults": [PARTITION], **run},
                     history, orders + [{"page": "version", "at_us": 300 * SECOND, "body": page} for page in pages])
 
 
@@ -86,10 +86,6 @@ class Receipts(Case):
     def test_a_range_that_acknowledged_the_version_must_use_it(self) -> None:
         self.assert_finds("had acknowledged a newer one", published(claim("anna", 0, 100, FIRST)))
 
-    def test_below_level_12_every_range_must_use_it(self) -> None:
-        self.assert_finds("had acknowledged a newer one",
-                          published(claim("anna", LATE, 100, FIRST), missing=None, tries=2, level=11))
-
     def test_after_a_lost_response_any_range_may_have_been_missing(self) -> None:
         self.assert_passes(published(claim("anna", 0, 100, FIRST), missing=[], tries=2))
 
@@ -123,19 +119,18 @@ def closing(number: int, epoch: int, at: str, **more: Any) -> Json:
     return version(number, epoch, closes_at=f"1970-01-01T00:{at}Z", **more)
 
 
-def moved(old: Json, new: Json, *history: Json, level: int = 13) -> Evidence:
+def moved(old: Json, new: Json, *history: Json) -> Evidence:
     """The new version is sent at second 98."""
-    return evidence(list(history), [order("publish", 98, created(new, []), body=new)], [old, new], level=level)
+    return evidence(list(history), [order("publish", 98, created(new, []), body=new)], [old, new])
 
 
 class ClosingTimes(Case):
     EARLY, LATER = closing(1, 1, "01:37"), closing(2, 100, "05:00")
 
-    def test_a_stricter_closing_time_applies_before_its_epoch_from_level_13(self) -> None:
+    def test_a_stricter_closing_time_applies_before_its_epoch(self) -> None:
         ended = closing(2, 100, "01:37")
         self.assert_passes(moved(FIRST, ended, claim("anna", 0, 99, FIRST, **ENDED)))
         self.assert_finds("expected pending", moved(FIRST, ended, claim("anna", 0, 97.5, FIRST, **ENDED)))
-        self.assert_finds("expected pending", moved(FIRST, ended, claim("anna", 0, 99, FIRST, **ENDED), level=12))
 
     def test_a_claim_that_the_newest_version_makes_late_gets_no_prize(self) -> None:
         late = {**claim("anna", 0, 99, FIRST, outcome="closed", points=0), "time_ms": 96000}
@@ -143,16 +138,14 @@ class ClosingTimes(Case):
 
     def test_an_action_is_held_only_between_the_old_end_and_the_epoch_of_an_extension(self) -> None:
         self.assert_passes(moved(self.EARLY, self.LATER, claim("anna", 0, 99, self.EARLY, **HELD)))
-        for at_s, judged_by, level in ((96, self.EARLY, 13), (97.5, self.EARLY, 13), (101, self.LATER, 13),
-                                       (99, self.EARLY, 12)):
+        for at_s, judged_by in ((96, self.EARLY), (97.5, self.EARLY), (101, self.LATER)):
             self.assert_finds("rejected as paused",
-                              moved(self.EARLY, self.LATER, claim("anna", 0, at_s, judged_by, **HELD), level=level))
+                              moved(self.EARLY, self.LATER, claim("anna", 0, at_s, judged_by, **HELD)))
 
-    def test_an_action_after_the_end_creates_no_player_from_level_13(self) -> None:
+    def test_an_action_after_the_end_creates_no_player(self) -> None:
         dropped = claim("anna", 0, 97.5, self.EARLY, **ENDED)
-        for level, players in ((13, []), (12, ["anna"])):
-            replay, findings = replayed(moved(self.EARLY, self.LATER, dropped, level=level))
-            self.assertEqual((list(replay.players), findings), (players, []))
+        replay, findings = replayed(moved(self.EARLY, self.LATER, dropped))
+        self.assertEqual((list(replay.players), findings), ([], []))
 
     def test_a_player_is_created_until_the_active_version_has_ended(self) -> None:
         replay, findings = replayed(moved(FIRST, closing(2, 100, "01:37"), claim("anna", 0, 99, FIRST, **ENDED)))
@@ -196,21 +189,18 @@ class Pauses(Case):
             held = claim("anna", number, 120, FIRST, outcome="not_open", why="paused")
             self.assertEqual(len(replayed(resumed([held], [FIRST, version(2, 100)]))[1]), findings)
 
-    def test_a_pause_after_the_end_holds_nothing_from_level_14(self) -> None:
+    def test_a_pause_after_the_end_holds_nothing(self) -> None:
         first, second = closing(1, 1, "01:30"), closing(2, 100, "01:30")
         history = [claim("anna", 0, 80, first), {**claim("anna", 0, 97, first, **ENDED), "seq": 2}]
-        for since_s, level, is_valid in ((95, 14, True), (95, 13, False), (85, 14, False)):
-            made = resumed(history, [first, second], since_s)
-            made.run["level"] = level
-            findings = replayed(made)[1]
+        for since_s, is_valid in ((95, True), (85, False)):
+            findings = replayed(resumed(history, [first, second], since_s))[1]
             self.assertEqual("a claim was judged while the hunt was paused" not in findings, is_valid, findings)
 
     def test_an_extension_goes_by_the_phase_in_which_the_pause_began(self) -> None:
         hunt = replace(Hunt.read(FIRST, 1000), closes_us=100, late_us=50)
-        for level, since_us, by_us, expected in ((12, 99, 7, (107, 50)), (12, 100, 7, (100, 57)),
-                                                 (12, 149, LATE_MAX_US, (100, LATE_MAX_US)), (12, 150, 7, (100, 50)),
-                                                 (11, 150, 7, (107, 50))):
-            after = extended(hunt, since_us, by_us, level)
+        for since_us, by_us, expected in ((99, 7, (107, 50)), (100, 7, (100, 57)),
+                                          (149, LATE_MAX_US, (100, LATE_MAX_US)), (150, 7, (100, 50))):
+            after = extended(hunt, since_us, by_us)
             self.assertEqual((after.closes_us, after.late_us), expected)
 
     def test_frozen_epoch_is_open_to_doubt_only_before_the_freeze_or_if_it_was_postponed_after_it_began(self) -> None:

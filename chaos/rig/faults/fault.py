@@ -87,8 +87,8 @@ class Fault:
         return bool(self.nodes)
 
     def _is_candidate(self, node: Node) -> bool:
-        """Random faults spare earlier releases, whose bugs are known. A node that lost its data would forget that it
-        is being drained, and one that is still joining may have none yet."""
+        """Random faults spare the previous release, whose bugs are known. A node that lost its data would forget that
+        it is being drained, and one that is still joining may have none yet."""
         if self.loses_data and not node.is_ready():
             return False
         if node.name in self.cluster.draining and (self.loses_data or self.resizes):

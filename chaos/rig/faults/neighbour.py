@@ -18,15 +18,13 @@ from crowd.neighbour import GROUPS, ORGANISER, Group, Noise, PaddedNames
 from crowd.process import Background
 from crowd.tenant import (ACTIONS, CODE, EMOJI, Json, Tenant, actions, coded_treasures, definition, label_of,
                           new_picture, numbered, outcomes_of)
-from faults.fault import Cannot, Fault
+from faults.fault import Fault
 from host import Failure, wait_until
 from judge.containment import ORGANISER_REACHED, REACHED, ROUNDS, unreached
-from play.ageing import level_of
 from scenario import Step
 from stage.cluster import Cluster
 from stage.node import Node
 
-LEVEL = 12
 OVERTIME_S = 60  # the fault may last this much longer, until the bounds are reached
 PAUSE_S = 1.0  # between honest rounds, which keeps them within an organiser's rate of changes
 HONEST_QUOTA = 1000
@@ -161,8 +159,6 @@ class NoisyNeighbour(Fault):
         return next(at for at, group in enumerate(self.groups) if noise in group)
 
     def begin(self) -> None:
-        if level_of(self.nodes[0]) < LEVEL:
-            raise Cannot(f"the bounds per hunt need level {LEVEL}")
         self.cluster.wait_recovered()
         prefix = f"{self.step.seed:x}"
         honest, *noisy = self._create([definition(f"{prefix}-honest", HONEST_QUOTA), *(

@@ -1,14 +1,11 @@
-"""Nodes that get another program while people play. The cluster begins with the scenario's `release`."""
+"""Nodes that get another program while people play. The cluster begins with the previous release."""
 
 import os
 
 from faults.fault import Cannot, Fault
-from faults.firewall import Rules
 from host import wait_until
 from stage.facilities import EARLIER
-from stage.network import CLIENTS
 from stage.node import Node
-from stage.tools import NFT
 
 
 class Upgrade(Fault):
@@ -42,20 +39,6 @@ class Upgrade(Fault):
 
 class Downgrade(Upgrade):
     """Somebody did not like the new one: until the cluster's level rises it may go back."""
-
-    needs = (NFT,)
-
-    def begin(self) -> None:
-        """Players are kept away until it is ready, as by a load balancer: the first release answers
-        claims with 404 while it replays the log of the system group."""
-        shields = [Rules(node, f"chaos{self.step.seed}") for node in self.nodes if node.place.prefix]
-        try:
-            for rules in shields:
-                rules.add("in", f"ip saddr {CLIENTS} meta l4proto tcp", "reject with tcp reset")
-            super().begin()
-        finally:
-            for rules in shields:
-                rules.remove()
 
     def exchange(self, node: Node) -> None:
         assert self.cluster.programs.earlier is not None

@@ -1,4 +1,4 @@
-"""P4: once a closing time is confirmed, no claim sent afterwards is accepted beyond it, or told `ended` before it.
+"""G4: once a closing time is confirmed, no claim sent afterwards is accepted beyond it, or told `ended` before it.
 
 From when another change is sent until that is confirmed, either time may apply."""
 

@@ -109,7 +109,7 @@ def is_held(result: Json) -> bool:
 
 def may_be_judged_late(line: Json, orders: Sequence[Json]) -> bool:
     """A ban or a pause rejected it, which uses no seq, and another try may have arrived after that
-    ended. A node of an earlier release retries by itself, without delay when it learns of another leader."""
+    ended. A proxy may retry by itself, and so may the rig after a failure."""
     if not is_held(line.get("result", {})) or line.get("single_attempt"):
         return False
     return (int(line["returned_us"]) - int(line["invoked_us"]) > RETRIED_US

@@ -1,4 +1,4 @@
-"""P3: a final board changes only through a write by an organiser, an administrator or a back end.
+"""G4: a final board changes only through a write by an organiser, an administrator or a back end.
 
 A write excuses a change only if it was sent before the change, and was not acknowledged before the final board's epoch
 ended. No write excuses the flag on a hunt that responses showed to be open or paused by then."""
@@ -9,7 +9,7 @@ from collections.abc import Container
 from judge.erasures import OFF_US
 from judge.evidence import Json
 from judge.findings import Findings
-from judge.timeline import CORRECTIONS, LATE_PAUSES_LEVEL, NEVER, Receipt, Stamp, Timeline, level_since
+from judge.timeline import CORRECTIONS, NEVER, Receipt, Stamp, Timeline
 
 
 def epoch_of(page: Json) -> int:
@@ -26,12 +26,8 @@ def differences(one: Json, other: Json) -> list[str]:
 class Finals:
     def __init__(self, timeline: Timeline, won: Container[Stamp], findings: Findings) -> None:
         self.timeline, self.won, self.findings = timeline, won, findings
-        self.boards = [page for kind in ("latest", "board") for page in timeline.evidence.shown(kind)
-                       if timeline.end_of(epoch_of(page)) > timeline.holds_us]
+        self.boards = [page for kind in ("latest", "board") for page in timeline.evidence.shown(kind)]
         self.writes = timeline.corrections() + [(one.sent_us, one.acknowledged_us) for one in timeline.versions]
-        lapses_us = level_since(timeline.evidence.run, LATE_PAUSES_LEVEL)[1]
-        # An earlier level withdraws the flag for a pause that commits after the end.
-        self.keeps_flag = all(one.sent_us >= lapses_us for one in timeline.requests if one.what == "pause")
         self.compared = 0  # final boards that had to equal that of a later epoch
 
     def check(self) -> None:
@@ -103,7 +99,7 @@ class Finals:
                 self._add(page, f"differs in {', '.join(changed)} in epoch {epoch_of(other)}, without a write", other)
                 return
             # A board that is read by its epoch never has the flag.
-            if self.keeps_flag and other["page"] == "latest" and other["at_us"] < changed_us and not (
+            if other["page"] == "latest" and other["at_us"] < changed_us and not (
                     other["body"].get("final") or "frozen_epoch" in other["body"]):
                 self._add(page, f"is not in epoch {epoch_of(other)} at {other['node']}, without a write", other)
                 return

@@ -6,9 +6,6 @@ from judge.erasures import OFF_US
 from judge.evidence import Json
 from judge.findings import Findings
 from judge.hand import Hand
-from judge.timeline import level_since
-
-FOLLOWS_LEVEL = 7
 
 
 def last_public_epoch(hand: Hand, from_us: int, until_us: int) -> int | None:
@@ -66,10 +63,8 @@ def check_departures(hand: Hand, visit: Json, findings: Findings) -> None:
                          entry=entry, node=visit["node"])
 
 
-def check(hand: Hand, run: Json, visits: list[Json], boards: dict[int, Json], ranges: dict[str, int],
-          findings: Findings) -> None:
+def check(hand: Hand, visits: list[Json], boards: dict[int, Json], ranges: dict[str, int], findings: Findings) -> None:
     """boards: the complete ones. ranges: by player."""
-    may_follow_us, must_follow_us = level_since(run, FOLLOWS_LEVEL)
     for visit in visits:
         last = last_public_epoch(hand, visit["asked_us"], visit["at_us"])
         if last is None or visit["body"]["status"] != 200:
@@ -79,8 +74,8 @@ def check(hand: Hand, run: Json, visits: list[Json], boards: dict[int, Json], ra
         if epoch > last:
             findings.add("exact", f"epoch {epoch} is public, but the boards are frozen after {last}",
                          at=[visit], node=visit["node"])
-        follows = visit["at_us"] >= may_follow_us and epoch == last
-        if follows and (visit["body"].get("known") or 0) * hand.epoch_ms * 1000 > must_follow_us:
+        follows = epoch == last
+        if follows and visit["body"].get("known"):
             check_departures(hand, visit, findings)
         if epoch in boards:
             ended_us = (epoch + 1) * hand.epoch_ms * 1000

@@ -11,7 +11,6 @@ from judge.erasures import OFF_US
 from judge.evidence import Action, Evidence, Json
 from judge.findings import Findings
 from judge.operations import Operation, event, showing
-from judge.timeline import LATE_PAUSES_LEVEL, level_since
 from judge.versions import Versions
 
 # A try that had no answer may lie somewhere on its way, and be carried out behind another one that had.
@@ -207,10 +206,10 @@ class Hand:
             self.findings.add("exact", "an action was rejected as paused while the hunt was running", answer=line)
 
     def _may_have_ended_first(self, pause: Pause, result: Json) -> bool:
-        """From level 14, a pause holds nothing in a range that takes it after the hunt has ended."""
+        """A pause holds nothing in a range that takes it after the hunt has ended."""
         t_us = int(result["hlc"]) >> 12
         taken_us = t_us if result["range"] in pause.missing else min(t_us, pause.told_us + OFF_US)
-        return (result["outcome"] == "ended" and t_us >= level_since(self.evidence.run, LATE_PAUSES_LEVEL)[0]
+        return (result["outcome"] == "ended"
                 and any(hunt.has_closed(taken_us - hunt.late_us) for hunt in self.versions.judging(result)))
 
     def check_pauses(self, actions: Iterable[Action]) -> None:

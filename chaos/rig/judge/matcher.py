@@ -9,7 +9,7 @@ from fractions import Fraction
 
 from judge.typed import fold, fold_character
 
-EDITION_LEVELS = (0, 13, 14)  # a hunt keeps the edition of the level at which it was created
+EDITION = 3  # of a new hunt; a stored one keeps the edition with which it was created
 LOGGED_BYTES = 64
 NUMBER_KEY_BYTES = 32
 MILLION = 10 ** 6

@@ -10,7 +10,6 @@ from judge.operations import Operation, event
 from judge.replay import Replay
 from judge.rules import PHOTO_CLAIM_MS, PHOTO_PATHS, UPLOAD, Hunt, Player, View, judge, stored_ms, write_down
 
-PHOTOS_LEVEL = 13
 STOPPED, SLOW = "stopped-store", "slow-store"
 REMOVED_S, ORPHAN_S = 300, 1200  # until the object is deleted, while the store and all ranges are up
 UPLOAD_S = 25  # a node gives up on the store after 20 s

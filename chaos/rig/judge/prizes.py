@@ -1,4 +1,4 @@
-"""P1 and P2: a prize is awarded only while it has fewer winners than its supply, and to the earliest claim.
+"""G3: a prize is awarded only while it has fewer winners than its supply, and to the earliest claim.
 
 One version's supplies decide each epoch, and never an older version's than in the epoch before. A version may decide
 from its first epoch. It, or a later one, must in those of its epochs that begin after it was acknowledged. The history
@@ -88,22 +88,6 @@ class Prizes:
         due = max(one.number for one in active if one is first or one.acknowledged_us + OFF_US < begins_us)
         return [one for one in active if one.number >= max(due, self.oldest)]
 
-    def _lowest_supplies(self, claims: list[Receipt]) -> Supplies:
-        """The rule below level 13: the lowest supply under which the epoch's claims on a prize were accepted."""
-        lowest: dict[str, int] = {}
-        for claim in claims:
-            supply = self.supplies.get(claim.version or 0, self.supplies[min(self.supplies)])[claim.treasure]
-            lowest[claim.treasure] = min(supply, lowest.get(claim.treasure, supply))
-        return lowest
-
-    def _choices(self, epoch: int, claims: list[Receipt]) -> list[tuple[int, Supplies]]:
-        """The supplies that may decide the epoch, each with the oldest version that can follow."""
-        timeline = self.timeline
-        choices = [(self.oldest, self._lowest_supplies(claims))] if timeline.end_of(epoch) <= timeline.holds_us else []
-        if timeline.end_of(epoch) > timeline.may_hold_us:
-            choices += [(one.number, self.supplies[one.number]) for one in self._allowed(epoch)]
-        return choices
-
     def _award(self, claims: list[Receipt], supplies: Supplies) -> set[Stamp]:
         winners = {name: self._standing(name, claims[0].epoch) for name in {claim.treasure for claim in claims}}
         won = set()
@@ -119,7 +103,9 @@ class Prizes:
                 if claim.stamp in self.results and self.results[claim.stamp].has_won != (claim.stamp in won)]
 
     def _settle(self, epoch: int, claims: list[Receipt]) -> None:
-        oldest, supplies = min(self._choices(epoch, claims), key=lambda one: len(self._unexplained(claims, one[1])))
+        oldest = min((one.number for one in self._allowed(epoch)),
+                     key=lambda number: len(self._unexplained(claims, self.supplies[number])))
+        supplies = self.supplies[oldest]
         won, wrong = self._award(claims, supplies), self._unexplained(claims, supplies)
         won ^= {claim.stamp for claim in wrong}
         for claim in {claim.treasure: claim for claim in reversed(wrong)}.values():

@@ -1,4 +1,4 @@
-"""The checks of P1 to P4 for the main hunt and the contests, and the progress that these promises presuppose."""
+"""The checks of G3 and G4 for the main hunt and the contests, and the progress that these promises presuppose."""
 
 from bisect import bisect_right
 from collections import Counter
@@ -13,7 +13,7 @@ from judge.finals import Finals
 from judge.findings import Findings
 from judge.prizes import Prizes
 from judge.rules import points_at
-from judge.timeline import GIFTS_LEVEL, NEVER, RESULTS_LEVEL, Receipt, Stamp, Timeline, stamp_of
+from judge.timeline import NEVER, Receipt, Stamp, Timeline, stamp_of
 
 DUE_EPOCHS = 4
 SOLD_OUT_KEPT = 16  # for each prize and range
@@ -40,13 +40,12 @@ class Coverage:
         for one in fields(self):
             setattr(self, one.name, getattr(self, one.name) + getattr(other, one.name))
 
-    def gaps(self, level: int) -> list[str]:
+    def gaps(self) -> list[str]:
         """What the contests should have provoked, and did not."""
         counts = {"a changed supply that decided a prize": self.changed_supplies, "a voided prize": self.voided,
                   "a final board that was read again": self.final_boards,
                   "a claim that a confirmed closing time decided": self.closing_actions,
-                  **({"a prize that was passed on": self.passed_on} if level >= RESULTS_LEVEL else {}),
-                  **({"a prize that was given away": self.given} if level >= GIFTS_LEVEL else {})}
+                  "a prize that was passed on": self.passed_on, "a prize that was given away": self.given}
         return [f"no hunt had {what}" for what, count in counts.items() if not count]
 
 
@@ -85,7 +84,7 @@ def check_ending(timeline: Timeline, findings: Findings) -> None:
         if any(one.what == "pause" and (one.was_retried or one is pauses[-1]) for one in pauses):
             continue
         newest = timeline.possible_versions(0, page["at_us"])[-1]
-        quiet_us = max(newest.end_us, newest.hunt.active_us, timeline.holds_us, *(one.returned_us for one in sent))
+        quiet_us = max(newest.end_us, newest.hunt.active_us, *(one.returned_us for one in sent))
         if is_overdue(timeline, quiet_us, page["asked_us"], page["at_us"]):
             findings.add("settled", f"the board of {timeline.name} was not final at {page['node']}, "
                          f"{(page['asked_us'] - quiet_us) // 1000000:.0f} s after its end and its last change", [page])
@@ -175,9 +174,9 @@ def check_hunt(evidence: Evidence, findings: Findings, timed: Findings) -> tuple
 
 
 def check(evidence: Evidence, findings: Findings, timed: Findings) -> tuple[set[Stamp], Coverage]:
-    """Returns the main hunt's winning claims. Contests are held to the promises at every level."""
+    """Returns the main hunt's winning claims."""
     won, coverage = check_hunt(evidence, findings, timed)
     for contest in evidence.contests:
-        run = {**evidence.run, "hunt": contest["hunt"], "level": RESULTS_LEVEL}
+        run = {**evidence.run, "hunt": contest["hunt"]}
         coverage.add(check_hunt(Evidence(run, contest["history"], contest["pages"]), findings, timed)[1])
     return won, coverage

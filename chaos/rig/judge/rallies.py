@@ -7,7 +7,6 @@ from judge.evidence import Json
 from judge.findings import Findings
 from judge.operations import Operation, event
 
-VOUCHERS_LEVEL = 12  # also of grants and reruns
 REJECTED = (401, 403, 404)
 VOUCHER_CODE = re.compile("[0-9A-HJKMNP-TV-Z]{8}")
 RENEWED = ("version", "active_from_epoch", "play", "paused_since_ms", "message")  # a rerun keeps the rest of a hunt
@@ -132,7 +131,7 @@ def check(run: Json, findings: Findings) -> None:
 
 
 def proves_little(run: Json) -> list[str]:
-    if not run.get("teams") or run.get("level", 0) < VOUCHERS_LEVEL:
+    if not run.get("teams"):
         return []
     rallies = run["rallies"]
     happened = {"a grant": any("grants" in team for rally in rallies for team in rally["teams"]),

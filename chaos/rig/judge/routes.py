@@ -28,7 +28,7 @@ def by_key(player: str, names: Iterable[str]) -> list[str]:
 
 
 def hashed_id(player: str) -> str:
-    """Returns the id as `route.starts` has it from level 12 on."""
+    """Returns the id as `route.starts` stores it."""
     return str(uuid.UUID("a11a50000000" + hashlib.sha256(player.encode()).hexdigest()[:20]))
 
 

@@ -468,8 +468,8 @@ def rating(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int) -> int
 
 
 def with_closing_of(hunt: Hunt, newest: Hunt, player: Player, action: dict[str, Any], t_us: int) -> Hunt | None:
-    """From level 13, the newest version that the range has logged decides rule 2 if it is at least as strict as the
-    active one. None: it is more lenient, so the action gets `not_open` with `why: paused` until it is active."""
+    """The newest version that the range has logged decides rule 2 if it is at least as strict as the active one.
+    None: it is more lenient, so the action gets `not_open` with `why: paused` until it is active."""
     if rating(newest, player, action, t_us) < rating(hunt, player, action, t_us):
         return None
     return hunt if newest is hunt else replace(hunt, closes_us=newest.closes_us, late_us=newest.late_us)

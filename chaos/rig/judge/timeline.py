@@ -1,4 +1,4 @@
-"""The history of one hunt as its users saw it, for the checks of P1 to P4 (docs/guarantees.md).
+"""The history of one hunt as its users saw it, for the checks of G3 and G4 (docs/guarantees.md).
 
 It is built from requests and responses alone. It does not say which version a range had, or what a node knew."""
 
@@ -9,10 +9,6 @@ from judge.erasures import OFF_US
 from judge.evidence import Evidence, Json, gather
 from judge.rules import ACCEPTED, Hunt
 
-RESULTS_LEVEL = 13  # the first that promises P1 to P4
-LATE_PAUSES_LEVEL = 14  # from which a pause holds nothing in a range where the hunt has ended
-GIFTS_LEVEL = 14  # of `award`, and of the list of sold-out claims
-RISE_US = 5000000  # for the ranges to follow the system group to a new level
 NEVER = math.inf
 
 CORRECTIONS = ("ban", "unban", "adjust", "withdraw", "name", "erase", "repair", "division")
@@ -20,14 +16,6 @@ REPEATABLE = (*CORRECTIONS, "gift")  # once a gift has lost, a delayed attempt m
 IRREVERSIBLE = ("void", "grant")  # once one is acknowledged, a delayed attempt changes nothing
 
 Stamp = tuple[int, int]  # hlc and range, which identify a claim and decide its order
-
-
-def level_since(run: Json, level: int) -> tuple[float, float]:
-    """Returns from when a level's rules may apply, and from when they must. These differ if it rose during the run."""
-    if run.get("level", 0) >= level:
-        return 0, 0
-    return next(((fault["begun_us"], fault["undone_us"] + RISE_US) for fault in run["faults"]
-                 if fault["kind"] == "raise-level" and fault["effect"]), (NEVER, NEVER))
 
 
 @dataclass(frozen=True)
@@ -144,7 +132,6 @@ class Timeline:
         self.evidence = evidence
         self.name: str = evidence.run["hunt"]["hunt"]
         self.epoch_us: int = 1000 * evidence.run["epoch_ms"]
-        self.may_hold_us, self.holds_us = level_since(evidence.run, RESULTS_LEVEL)
         self.requests = read_requests(evidence)
         self.versions = read_versions(evidence)
         self.receipts: dict[Stamp, Receipt] = {}

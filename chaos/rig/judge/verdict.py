@@ -180,11 +180,11 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     if is_local:
         hand.versions.check_deadlines(actions.values(), timed)
     won, coverage = promises.check(evidence, findings, timed if is_local else Findings())
-    unexercised += coverage.gaps(evidence.run["level"]) if evidence.run.get("contests") else []
+    unexercised += coverage.gaps() if evidence.run.get("contests") else []
     moved_ms = abs(evidence.run["clock_moved_ms"])
     answers.check(actions, is_local and moved_ms < MOVED_MS, findings)
     answers.check_reads(actions, evidence.shown("read"), findings)
-    frozen.check(hand, evidence.run, evidence.shown("visit"), boards, ranges, findings)
+    frozen.check(hand, evidence.shown("visit"), boards, ranges, findings)
     replay = Replay(evidence, actions, hand, findings, won)
     replay.run(views.partial_boards(evidence.shown("board")) | boards, bodies(evidence.shown("awards")),
                bodies(evidence.shown("player")))

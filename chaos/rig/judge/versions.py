@@ -1,8 +1,8 @@
 """The versions of the hunt: each is what a request asked for, and each claim is judged by one that may be in force.
 
-No range uses a version before its first epoch, and none returns to an older one. Below level 12, every range uses it
-from that epoch on. From level 12, a range that the response named in `missing_ranges` may keep an older version
-until it hears of the new one. From level 13, a version's closing time applies as soon as a range has logged it."""
+No range uses a version before its first epoch, and none returns to an older one. A range that the response named in
+`missing_ranges` may keep an older version until it hears of the new one. A version's closing time applies as soon as a
+range has logged it."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
@@ -12,14 +12,12 @@ from judge.erasures import OFF_US
 from judge.evidence import Action, Evidence, Json, is_held
 from judge.fairness import RECOVERY_US, undone_us
 from judge.findings import Findings
-from judge.matcher import EDITION_LEVELS
+from judge.matcher import EDITION
 from judge.operations import Operation, event
 from judge.rules import Hunt, Player, Treasure, with_closing_of
-from judge.timeline import RESULTS_LEVEL, level_since, read_versions
+from judge.timeline import read_versions
 from judge.timer import PAUSES_KEPT
 
-FROZEN_EPOCH_LEVEL = 7  # earlier releases omit the member
-VERSIONS_LEVEL = 12
 PUBLICATIONS_MIN = 2
 STRANGER = "unknown player"  # the `why` that mark_strangers() adds
 LATE_MAX_US = 86400 * 1000000  # the limit of `late_ms`
@@ -33,9 +31,9 @@ class Rollout:
     missing: frozenset[int]
 
 
-def extended(hunt: Hunt, since_us: int, by_us: int, level: int) -> Hunt:
+def extended(hunt: Hunt, since_us: int, by_us: int) -> Hunt:
     """The hunt after `resume --extend`, for a pause that began at `since_us`. A freeze that had begun by then stays."""
-    if level >= VERSIONS_LEVEL and hunt.closes_us is not None and since_us >= hunt.closes_us:
+    if hunt.closes_us is not None and since_us >= hunt.closes_us:
         is_late = since_us < hunt.closes_us + hunt.late_us
         return replace(hunt, late_us=min(hunt.late_us + by_us, LATE_MAX_US)) if is_late else hunt
 
@@ -69,10 +67,8 @@ def versioned(actions: Iterable[Action]) -> list[Action]:
 class Versions:
     def __init__(self, evidence: Evidence, findings: Findings) -> None:
         self.evidence, self.run, self.findings = evidence, evidence.run, findings
-        self.level: int = self.run.get("level", 0)
         self.epoch_us: int = 1000 * self.run["epoch_ms"]
-        self.edition = sum(self.level >= level for level in EDITION_LEVELS)
-        self.hunts = [replace(Hunt.read(self.run["hunt"], self.run["epoch_ms"]), edition=self.edition)]
+        self.hunts = [replace(Hunt.read(self.run["hunt"], self.run["epoch_ms"]), edition=EDITION)]
         self.rollouts: dict[int, Rollout] = {}
         self.orders = [one for one in evidence.shown("hand") if one["body"]["status"] == 200
                        and one["body"]["what"] in ("publish", "pause", "resume")]
@@ -101,7 +97,7 @@ class Versions:
             pauses = self.hunts[-1].pauses_ms
             if actual.timer and creator and creator[0]["body"]["what"] == "resume":
                 pauses = (*pauses, (creator[1] // 1000, actual.active_us // 1000))[-PAUSES_KEPT:]
-            self.hunts.append(replace(actual, edition=self.edition, pauses_ms=pauses))
+            self.hunts.append(replace(actual, edition=EDITION, pauses_ms=pauses))
             self.rollouts[actual.version] = self._rollout(creator[0] if creator else None, actual)
         for version in creators.keys() - {self.hunts[0].version}:
             self.findings.add("kept", f"version {version} was acknowledged but does not exist",
@@ -116,7 +112,7 @@ class Versions:
         if order["body"]["what"] == "publish":
             return self._published(order, epoch)
         hunt = replace(self.hunts[-1], active_us=int(epoch) * self.epoch_us)
-        return extended(hunt, since_us, hunt.active_us - since_us, self.level) if order["body"]["extends"] else hunt
+        return extended(hunt, since_us, hunt.active_us - since_us) if order["body"]["extends"] else hunt
 
     def _published_late(self, page: Json) -> list[Hunt]:
         """An attempt that the organiser gave up on may still have created a version."""
@@ -125,11 +121,6 @@ class Versions:
 
     def _rollout(self, order: Json | None, hunt: Hunt) -> Rollout:
         """If the response to the attempt that created the version was lost, any range may have been missing."""
-        if self.level < VERSIONS_LEVEL:
-            # The level may have risen during the run, and the response then has the list.
-            missing = order["body"]["answer"].get("missing_ranges") if order else None
-            if missing is None:
-                return Rollout(0, frozenset())
         if order is None or order["body"]["tries"] > 1:
             return Rollout(order["at_us"] if order else hunt.active_us, frozenset(range(self.run["ranges"])))
         return Rollout(order["at_us"], frozenset(order["body"]["answer"]["missing_ranges"]))
@@ -171,8 +162,7 @@ class Versions:
     @cached_property
     def _sent_us(self) -> dict[int, float]:
         """From when a range may apply each version's closing time ahead of its first epoch."""
-        level_us = level_since(self.run, RESULTS_LEVEL)[0]
-        return {one.number: max(one.sent_us - OFF_US, level_us) for one in read_versions(self.evidence)}
+        return {one.number: one.sent_us - OFF_US for one in read_versions(self.evidence)}
 
     def closing(self, player: Player, action: Json, result: Json) -> list[Hunt | None]:
         """Like judging(), with the closing time of each version that the range may have logged. None: the action
@@ -199,10 +189,8 @@ class Versions:
         return bool(result["replayed"]) or not all(map(is_over, self.judging(result)))
 
     def mark_strangers(self, history: list[Json]) -> list[Json]:
-        """From level 13, an unknown player's action after the end creates no player and consumes no seq. Returns the
-        history with a `why` in those results, so that they count as unjudged, like those during a pause."""
-        if self.level < RESULTS_LEVEL:
-            return history
+        """An unknown player's action after the end creates no player and consumes no seq. Returns the history with a
+        `why` in those results, so that they count as unjudged, like those during a pause."""
         known, strangers = set(self.run.get("hunt_file", {}).get("joined", ())), set()
         judged = (line for line in history if "hlc" in line.get("result", {}) and not is_held(line["result"]))
         for line in sorted(judged, key=lambda one: int(one["result"]["hlc"])):
@@ -245,7 +233,7 @@ class Versions:
         more than one only until `frozen_at` has passed, or if a pause postponed a freeze that had begun."""
         hunts = [old for old, new in zip(self.hunts, self.hunts[1:])
                  if (old.frozen_us or 0) <= new.active_us + self.epoch_us] + self.hunts[-1:]
-        values: set[int | None] = set() if self.level >= FROZEN_EPOCH_LEVEL else {None}
+        values: set[int | None] = set()
         for hunt in hunts:
             if hunt.frozen_us is None or epoch < (last := hunt.frozen_us // self.epoch_us - 1):
                 values.add(None)

@@ -64,9 +64,9 @@ class Ranking:
         self.healthy_since = {node.process: self.healthy_since.get(node.process, time.monotonic())
                               for node in members if node.runs and node.name not in self.cluster.troubled}
 
-        def rank(node: Node) -> tuple[bool, bool, float]:
+        def rank(node: Node) -> tuple[bool, float]:
             since = self.healthy_since.get(node.process)
-            return since is None, node.program == node.earlier, since or 0  # earlier releases lack some pages
+            return since is None, since or 0
 
         return {"members": [{"name": node.name, "address": node.http, "healthy": node.process in self.healthy_since}
                             for node in sorted(members, key=rank)],

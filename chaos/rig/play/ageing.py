@@ -2,8 +2,7 @@
 
 A dozen hunts, one near the size limit, one with twenty versions and one that was deleted and created
 again; players who joined, were corrected or erased; a frozen board; snapshots. The caller owns the
-processes, and replaces a node between `first_hunts` and `later_hunts`: with more than three hunts,
-releases before level 6 cannot admit one. A cluster below level 5 gets only hunts, versions and claims.
+processes, and replaces a node between `first_hunts` and `later_hunts`.
 
 Everything that is acknowledged is kept as a fact, which `differences` checks later."""
 
@@ -11,7 +10,6 @@ import json
 import time
 import uuid
 from dataclasses import dataclass
-from functools import partial
 from typing import Any
 
 from asking import ask
@@ -22,7 +20,6 @@ from stage.server import Server
 LOOK_S = 0.05
 Json = dict[str, Any]
 
-FULL_LEVEL = 5
 FIRST_HUNTS = ("corrected", "erased", "paused")
 PLAIN_HUNTS = ("spring", "summer", "autumn", "winter", "harvest")
 PLAYERS = 8  # of each hunt; player N finds N + 1 treasures
@@ -41,16 +38,6 @@ class Facts:
 
     pages: dict[str, Json]  # by path: the members that it must have; None: must not have
     tokens: dict[str, str]  # by path: the player's token that it is read with
-
-
-def level_of(server: Server) -> int:
-    """The first release has no such route."""
-    path = "/v1/cluster/level"
-    answer = wait_until(f"{server.name} to answer", partial(server.get, path))
-    assert answer is not None
-    if answer.status == 404:
-        return 1
-    return int(wait_until("the cluster's level", partial(server.page, path))["level"])
 
 
 def small_hunt(name: str, treasures: int = PLAYERS, **more: Any) -> Json:
@@ -93,23 +80,21 @@ class Ageing:
             self._play(name, player_ids(name))
 
     def later_hunts(self) -> None:
-        full = level_of(self.server) >= FULL_LEVEL
         for name in ("recreated", *PLAIN_HUNTS):
             self._put(small_hunt(name))
-        club = small_hunt("club", join={"code": JOIN_CODE, "max": 500}) if full else small_hunt("club")
+        club = small_hunt("club", join={"code": JOIN_CODE, "max": 500})
         self._put(club)
         for version in range(VERSIONS):
             self._put(small_hunt("edited", PLAYERS + version))
         for name in ("recreated", "edited", *PLAIN_HUNTS):
             self._play(name, player_ids(name))
-        members = self._join("club") if full else player_ids("club")
+        members = self._join("club")
         self._play("club", members)
-        if full:
-            self._freeze(club, members[0])
-            self._recreate("recreated")
-            self._correct("corrected")
-            self._erase("erased")
-            self._pause("paused")
+        self._freeze(club, members[0])
+        self._recreate("recreated")
+        self._correct("corrected")
+        self._erase("erased")
+        self._pause("paused")
         # Last, because its text makes every range take a snapshot, which then holds all of the above.
         self._put(large_hunt())
         self._play("large", player_ids("large"))
@@ -119,7 +104,7 @@ class Ageing:
 
     def _ask(self, method: str, path: str, body: Json | None = None, done: tuple[int, ...] = (200,)) -> Any:
         """Every request here is idempotent, so it is retried while hunts start and leaders move. On a busy
-        machine an early release takes many seconds over a large hunt, and an impatient retry would start it anew."""
+        machine a large hunt takes many seconds, and an impatient retry would start it anew."""
         until = time.monotonic() + WAIT_S
         while True:
             answer = ask(self.server.http, method, path, body, self.server.token, wait_s=WAIT_S / 3)

@@ -1,4 +1,4 @@
-"""Contests: short hunts for prizes, beside the main hunt, whose organiser changes all that P1 to P4 are about.
+"""Contests: short hunts for prizes, beside the main hunt, whose organiser changes all that G3 and G4 are about.
 
 Players claim and read the board at every node, also at one that is cut off. Meanwhile the organiser changes supplies,
 voids wins, gives prizes away, pauses, adds time shortly before the end, and ends the hunt early. Once its board is
@@ -18,7 +18,6 @@ from asking import RETRIED, Answer
 from clock import now_us
 from host import Failure, wait_until
 from judge.evidence import CONTESTS, Json, is_grant
-from judge.timeline import GIFTS_LEVEL, RESULTS_LEVEL
 from play.after import After, body_of
 from play.hunt import moment, treasure
 from play.rally_hunt import PATIENCE_S, RETRY_S
@@ -43,10 +42,10 @@ def needs_no_retry(answer: Answer) -> bool:
 
 
 class Contest:
-    def __init__(self, servers: list[Server], name: str, epoch_ms: int, round_epochs: int, level: int, seed: str,
+    def __init__(self, servers: list[Server], name: str, epoch_ms: int, round_epochs: int, seed: str,
                  cancelled: Event) -> None:
         self.servers, self.name, self.epoch_ms, self.cancelled = servers, name, epoch_ms, cancelled
-        self.round_epochs, self.level = round_epochs, level
+        self.round_epochs = round_epochs
         self.path = f"/v1/hunts/{name}"
         self.chance = random.Random(seed)
         self.history: list[Json] = []
@@ -286,7 +285,7 @@ class Contest:
 
     def _pass_on(self) -> None:
         """For each kind of heir, voids a win of a prize that is within its supply, and grants it to them, twice."""
-        kinds = ["lost", *(["sold_out"] if self.level >= GIFTS_LEVEL else []), *(["gift"] if self.guest else [])]
+        kinds = ["lost", "sold_out", *(["gift"] if self.guest else [])]
         for award in self._read("/awards?limit=1000")["awards"]:
             prize, wins = award["treasure"], [one for one in award["winners"] if not one.get("voided")]
             if not kinds or not 0 < len(wins) <= award.get("supply", 0):
@@ -303,7 +302,7 @@ class Contest:
     def _organise(self) -> None:
         joined = self._request("POST", "/join", {"key": "early".ljust(22, "0"), "code": CODE, "name": "Early"}, "",
                                lambda one: one.status in (200, 403))[1].value
-        self.guest = joined.get("player", "") if self.level >= GIFTS_LEVEL else ""
+        self.guest = joined.get("player", "")
         for _ in range(ROUNDS):
             self._play_round()
         self._sleep(self.chance.uniform(2, 3))
@@ -317,9 +316,8 @@ class Contest:
             self._come_late(joined["token"], joined["player"])
         self._wait_final(1)
         self._resend([line for line in self.history if "result" not in line], "unanswered")
-        if self.level >= RESULTS_LEVEL:
-            self._pass_on()
-            self._wait_final(2)
+        self._pass_on()
+        self._wait_final(2)
 
     def _collect(self, first_version: int) -> None:
         """Reads the result of every claim, and what the organiser's requests did."""
@@ -342,8 +340,8 @@ class Contest:
 
 
 class Contests:
-    def __init__(self, servers: list[Server], folder: Path, seed: int, epoch_ms: int, level: int) -> None:
-        self.servers, self.seed, self.epoch_ms, self.level = servers, seed, epoch_ms, level
+    def __init__(self, servers: list[Server], folder: Path, seed: int, epoch_ms: int) -> None:
+        self.servers, self.seed, self.epoch_ms = servers, seed, epoch_ms
         self.file = folder / CONTESTS
         self.numbers = itertools.count(1)
         self.lock = Lock()
@@ -357,7 +355,7 @@ class Contests:
     def _run_lane(self, round_epochs: int) -> None:
         while not self.over.is_set():
             name = f"contest-{next(self.numbers)}"
-            record = Contest(self.servers, name, self.epoch_ms, round_epochs, self.level, f"{name} {self.seed}",
+            record = Contest(self.servers, name, self.epoch_ms, round_epochs, f"{name} {self.seed}",
                              self.cancelled).play()
             with self.lock, open(self.file, "a", encoding="utf-8") as file:
                 file.write(json.dumps(record, ensure_ascii=False) + "\n")

@@ -10,16 +10,15 @@ from typing import Any, Callable
 
 from clock import follow_wall, now_us
 from host import WAIT_S, Failure, wait_until
-from judge.versions import VERSIONS_LEVEL
 from play.after import ANSWERS_S, After
-from play.ageing import Facts, level_of
+from play.ageing import Facts
 from play.contest import Contests
 from play.editor import Editor
-from play.hunt import QUESTIONS_LEVEL, ROUTES_LEVEL, TIMERS_LEVEL, make, with_questions, with_routes, with_timer
+from play.hunt import make, with_questions, with_routes, with_timer
 from play.hunt_file import HuntFile
 from play.load import Load
 from play.organiser import Organiser
-from play.rally import RALLY_LEVEL, Rallies
+from play.rally import Rallies
 from play.rehearsal import ROSTER, Rehearsal
 from play.script import Script
 from play.timekeeper import Timekeeper
@@ -59,7 +58,6 @@ class Game:
         self.hunt: Json = {}
         self.rehearsal: Rehearsal | None = None  # of the hunt file
         self.script: Script | None = None  # of the built-in hunt, on the rig's own cluster
-        self.level = 0  # of the cluster, when the hunt was published
         self.organiser = Editor if rules.settings["editor"] else Timekeeper if rules.settings["timers"] else Organiser
         self.by_hand = rules.settings["organiser"] + rules.settings["editor"] > 0  # somebody corrects what happens
         self.orders_unknown = False  # the effects of the organiser's operations could not be read back
@@ -73,28 +71,17 @@ class Game:
 
     def put_hunt(self, name: str, seconds: int) -> None:
         chance = random.Random(f"hunt {self.rules.seed}")
-        self.level = level_of(self.servers[0])
         begins_ms, played = now_us() // 1000 + 2 * self.epoch_ms, name == self.rules.hunt
-        hunt = make(name, begins_ms, seconds, chance, self.level, self.by_hand and played)
+        hunt = make(name, begins_ms, seconds, chance, self.by_hand and played)
         if played and self.rules.settings.get("routes", 0):
-            if self.level < ROUTES_LEVEL:
-                raise Failure(f"'routes 1' needs level {ROUTES_LEVEL}, but the cluster is at level {self.level}")
             hunt = with_routes(hunt, begins_ms, seconds, chance)
         if played and self.rules.settings.get("questions", 0):
-            if self.level < QUESTIONS_LEVEL:
-                raise Failure(f"'questions 1' needs level {QUESTIONS_LEVEL}, but the cluster is at level {self.level}")
             hunt = with_questions(hunt)
         if played and self.rules.settings["timers"]:
-            if self.level < TIMERS_LEVEL:
-                raise Failure(f"'timers 1' needs level {TIMERS_LEVEL}, but the cluster is at level {self.level}")
             hunt = with_timer(hunt, begins_ms)
-        if self.rules.settings["teams"] and self.level < RALLY_LEVEL:
-            raise Failure(f"'teams 1' needs level {RALLY_LEVEL}, but the cluster is at level {self.level}")
-        if self.rules.settings["editor"] and self.level < VERSIONS_LEVEL:
-            raise Failure(f"'editor 1' needs level {VERSIONS_LEVEL}, but the cluster is at level {self.level}")
         if played and self.rules.hunt_file:
             self.rules.hunt_file.parse(self.servers[0], name, self.rules.say)
-            self.rehearsal = Rehearsal(self.rules.hunt_file, name, self._running(), self.rules.settings, self.level)
+            self.rehearsal = Rehearsal(self.rules.hunt_file, name, self._running(), self.rules.settings)
             self.hunt = self.rehearsal.start(self.publish, self.rules.seed, self.rules.say)
         else:
             self.hunt = self.publish(hunt)
@@ -159,8 +146,8 @@ class Game:
         waves = Waves(rules.load, rules.folder, self._running, options, count)
         # Without a token of its own, a node may take the rig for the administrator, who sees through a freeze.
         visits = self.by_hand or ("frozen_at" in self.hunt and bool(self.servers[0].token))
-        rallies = Rallies(self._running, rules.seed, self.facts, self.level)
-        contests = Contests(self.servers, rules.folder, rules.seed, self.epoch_ms, self.level)
+        rallies = Rallies(self._running, rules.seed, self.facts)
+        contests = Contests(self.servers, rules.folder, rules.seed, self.epoch_ms)
         beside = ThreadPoolExecutor(4)
         arriving = beside.submit(waves.run)
         contesting = beside.submit(contests.run) if rules.settings.get("contests") else None
@@ -170,10 +157,10 @@ class Game:
             with self.new_watch(visits) as watch, self.organiser(
                     self._running, rules.hunt, rules.seed, rules.settings["seconds"], watch) as organiser:
                 if self.by_hand:
-                    organiser.start(self.level)
+                    organiser.start()
                 self.attempt(meanwhile)
                 self.history = load.end() + arriving.result()
-                if self.direct and self.level >= VERSIONS_LEVEL:  # so no node runs an earlier release
+                if self.direct:
                     self.history = [{**line, "single_attempt": "failed_at" not in line} for line in self.history]
                 rules.say(self.AFTER_PLAY)
                 healed = self.attempt(mend)

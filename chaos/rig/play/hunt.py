@@ -5,11 +5,6 @@ import datetime
 import random
 from typing import Any
 
-CODES_LEVEL = 4
-MISSES_LEVEL = 7
-ROUTES_LEVEL = 10
-QUESTIONS_LEVEL = 12
-TIMERS_LEVEL = 14
 SPACING = 1000
 RUSH_MS = 1200  # a limited treasure opens each so many ms
 RUSHES_MAX = 900  # in a long run they open more rarely, because a hunt has at most 1024 treasures
@@ -42,10 +37,9 @@ CODED = [
 FROZEN = 0.7  # of the time that is played, when boards are frozen
 
 
-def make(name: str, begins_ms: int, seconds: int, chance: random.Random,
-         level: int, frozen: bool = False) -> dict[str, Any]:
-    """level: the cluster's. Open treasures stand before the limited ones, which go by time: whoever looks for something
-    from a random one on finds the present one."""
+def make(name: str, begins_ms: int, seconds: int, chance: random.Random, frozen: bool = False) -> dict[str, Any]:
+    """Open treasures stand before the limited ones, which go by time: whoever looks for something from a random one on
+    finds the present one."""
     treasures = [
         treasure("gate", 0, 10),
         treasure("well", 1, 15, requires=["gate"]),
@@ -53,7 +47,7 @@ def make(name: str, begins_ms: int, seconds: int, chance: random.Random,
         treasure("attic", 3, 25, unlock={"reactions": 2}),
         treasure("melting", 4, 500, decay={"per_ms": 500, "points": 3, "floor": 5}),
         treasure("tower", 5, 30, requires=["gate", "bell"]),
-        *(CODED if level >= CODES_LEVEL else []),
+        *CODED,
         treasure(SCRAMBLE, -8, 60, supply=3),
     ]
     every_ms = max(RUSH_MS, seconds * 1000 // RUSHES_MAX)
@@ -63,7 +57,7 @@ def make(name: str, begins_ms: int, seconds: int, chance: random.Random,
             f"rush-{number + 1}", 10 + number, chance.randrange(20, 200), supply=chance.randint(1, 4),
             window={"from": moment(opens), "to": moment(opens + OPEN_MS)}))
     more: dict[str, Any] = {"frozen_at": moment(begins_ms + int(1000 * FROZEN * seconds))} if frozen else {}
-    if level >= MISSES_LEVEL and chance.random() < 0.5:
+    if chance.random() < 0.5:
         # Simulated players jump about, so the lower limit would leave too few claims to contend for prizes.
         more |= {"max_speed_misses": True, "max_speed": 25000}
     return {"hunt": name, "plane": "flat", "title": "Played while things break", "ties": "first",

@@ -1,7 +1,6 @@
 """The user's hunt file (--hunt-file). The rig has no parser of its own: a node reads the file in a dry run."""
 
 import argparse
-import re
 import time
 from collections.abc import Callable
 from pathlib import Path
@@ -46,17 +45,14 @@ def describe(problem: Json, path: str) -> str:
 
 def warnings_in(checked: Json) -> list[Json]:
     """Returns a dry run's warnings, except for missing pictures: they cannot be uploaded before the hunt exists."""
-    return [note for note in checked.get("notes", ())
-            if note.get("code") != "picture_missing" and not note["detail"].startswith("is not uploaded")]  # 0.3.0
+    return [note for note in checked.get("notes", ()) if note["code"] != "picture_missing"]
 
 
 def id_in(problem: Json) -> str:
-    """Returns the file's hunt id, if a dry run under another one has named it. Release 0.3.0 has no `args`."""
+    """Returns the file's hunt id, if a dry run under another one has named it."""
     for error in problem.get("errors", ()):
         if error.get("code") == "wrong_hunt":
             return str(error["args"]["got"])
-        if named := re.fullmatch("is ([a-z0-9-]+), but the URL names .*", error["detail"]):
-            return named[1]
     return ""
 
 

@@ -24,7 +24,6 @@ EXTENSION_MAX_S = 5.0  # in all, before the freeze: see OPEN_MS in hunt.py
 RESUME_S = 2.0  # a resume takes effect up to two epochs later, which counts towards the extension
 PAUSES_END = 0.5  # of the time that is played: boards are frozen later
 FROZEN_PAUSE = 0.85  # of that time: one more pause, whose extension must not move the freeze
-FROZEN_PAUSE_LEVEL = 7
 ERASURES_BEGIN = 0.2  # of that time: by then most players are on the board
 ERASED_SHARE = 0.2  # of the players, at most
 BANNED_SHARE = 0.2  # of the players, at most, or few would be left to play in a long run
@@ -72,9 +71,7 @@ class Organiser:
     def __exit__(self, *_: object) -> None:
         self.end()
 
-    def start(self, level: int) -> None:
-        if level < FROZEN_PAUSE_LEVEL:
-            self.frozen_pause_at = math.inf
+    def start(self) -> None:
         self.thread = threading.Thread(target=self._work)
         self.thread.start()
 

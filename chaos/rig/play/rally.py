@@ -1,9 +1,9 @@
 """Short team hunts, one after another, beside the main hunt. judge/rallies.py checks what is recorded of each run.
 
 The administrator creates the hunt and issues an organiser's link. The organiser uploads pictures and creates teams,
-whose phones play a route with the client of clients/python, and then erases one team. From level 12, the organiser also
-grants stations, hands the prize over, and runs the hunt again. The hunt is then deleted and created again under the
-same id. Each run is tried with the credentials of the one before. One hunt is kept."""
+whose phones play a route with the client of clients/python. The organiser also grants stations, hands the prize
+over, erases one team, and runs the hunt again. The hunt is then deleted and created again under the same id. Each
+run is tried with the credentials of the one before. One hunt is kept."""
 
 import hashlib
 import random
@@ -18,7 +18,6 @@ from typing import Any
 from cairn import Cairn, Device, Problem
 from clock import now_us
 from host import Failure, wait_until
-from judge.rallies import VOUCHERS_LEVEL
 from play import rally_desk, rally_rerun
 from play.ageing import Facts, page_of
 from play.rally_hunt import PATIENCE_S, PRIZE, RETRY_S, TIMEOUT_S, RallyHunt
@@ -26,7 +25,6 @@ from stage.server import Server
 
 Json = dict[str, Any]
 
-RALLY_LEVEL = 11
 GRANTED = {"attic": 80}  # no phone claims it
 STATIONS = {"mill": 10, "pond": 20, "gate": 40}  # with their points
 PRIZE_POINTS = 1000
@@ -41,15 +39,15 @@ def digest(content: bytes) -> str:
     return hashlib.sha256(content).hexdigest()
 
 
-def definition(name: str, picture: str, has_voucher: bool) -> Json:
+def definition(name: str, picture: str) -> Json:
     treasures: list[Json] = [{"id": one, "answers": [one], "points": points}
                              for one, points in (STATIONS | GRANTED).items()]
     treasures[0]["picture"] = picture
-    prize = {"id": PRIZE, "answers": [PRIZE], "points": PRIZE_POINTS, "supply": 1}
+    prize = {"id": PRIZE, "answers": [PRIZE], "points": PRIZE_POINTS, "supply": 1, "voucher": True}
     return {"hunt": name, "plane": "flat", "look": {"teams": True}, "rate": {"claims": 1000, "per_ms": 1000},
             "join": {"code": "K7QXM2PLRA9T", "max": QUOTA, "closed": True},
             "route": {"order": "shuffle", "stations": list(STATIONS)},
-            "treasures": [*treasures, {**prize, "voucher": True} if has_voucher else prize]}
+            "treasures": [*treasures, prize]}
 
 
 def attempt(treasure: str, number: int = 0) -> Json:
@@ -129,10 +127,9 @@ def files_of(page: Json) -> list[str]:
 
 
 class Rallies:
-    def __init__(self, nodes: Callable[[], list[Server]], seed: int, facts: Facts, level: int) -> None:
+    def __init__(self, nodes: Callable[[], list[Server]], seed: int, facts: Facts) -> None:
         """nodes: those that run. facts: gets those of the hunt that is kept."""
         self.nodes, self.facts = nodes, facts
-        self.has_vouchers = level >= VOUCHERS_LEVEL  # and grants and reruns
         self.chance = random.Random(f"rallies {seed}")
         self.records: list[Json] = []
         self.over = Event()
@@ -143,8 +140,8 @@ class Rallies:
         while kept is None or not (self.over.is_set() and any(record["recreated"] for record in self.records)):
             this = self._create(f"rally-{len(self.records)}")
             keeps = kept is None and not this.in_doubt
-            self._round(this, keeps=keeps and not self.has_vouchers)
-            if self.has_vouchers and not this.in_doubt:
+            self._round(this)
+            if not this.in_doubt:
                 before, this = this, replace(this)
                 self._round(this, before, rally_rerun.run_again(this), keeps)
             if keeps:
@@ -160,7 +157,7 @@ class Rallies:
     def _create(self, name: str) -> RallyHunt:
         pictures = [b"\x89PNG\r\n\x1a\n" + self.chance.randbytes(self.chance.randint(*PICTURE_BYTES)) for _ in range(2)]
         this = RallyHunt(self.nodes, self.chance, name, pictures=[digest(content) for content in pictures])
-        this.administer("PUT", "", definition(name, this.pictures[0], self.has_vouchers))
+        this.administer("PUT", "", definition(name, this.pictures[0]))
         link = this.administer("PUT", "/organiser", {"players_max": QUOTA})["token"]
         this.link = this.admin_token if this.in_doubt else link
         for content in pictures:
@@ -171,13 +168,13 @@ class Rallies:
                keeps: bool = False) -> None:
         """Plays one run and records it. The winner is erased, or else a loser if the hunt is kept."""
         record: Json = {"hunt": this.id, "recreated": bool(before and not rerun), "begun_us": now_us(),
-                        "stations": STATIONS, "granted": GRANTED if self.has_vouchers else {},
+                        "stations": STATIONS, "granted": GRANTED,
                         "prize_points": PRIZE_POINTS, "picture": this.pictures[0], "uploaded": sorted(this.pictures)}
         record["teams"] = self._play(this)
         record["probes"] = probe_predecessor(this, before, bool(rerun)) if before else {}
         winners = {team["player"] for team in record["teams"] if team["page"]["won"]}
         winner, *losers = sorted(this.teams, key=lambda team: team["player"] not in winners)
-        if self.has_vouchers and len(winners) == 1:
+        if len(winners) == 1:
             record["desk"] = rally_desk.hand_over(this, winner, losers)
         this.teams = [*losers, winner] if keeps else [winner, *losers]
         erased = this.teams[0]
@@ -210,7 +207,7 @@ class Rallies:
         with ThreadPoolExecutor(len(TEAMS) * PHONES) as pool:
             phones = [[pool.submit(phone, this, team, number, self.chance.sample(urls, len(urls)))
                        for number in range(PHONES)] for team in this.teams]
-            grants = [grant(this, team) if self.has_vouchers else {} for team in this.teams]
+            grants = [grant(this, team) for team in this.teams]
         return [{"player": team["player"], "name": name, "first_seq": int(team["last_seq"]) + 1, **granted,
                  "results": [result for one in own for result in one.result()],
                  "page": wait_until("a team's claims to settle", partial(settled_page, this, team), PATIENCE_S,

@@ -22,7 +22,6 @@ Json = dict[str, Any]
 Publish = Callable[[Json], Json]  # Game.publish
 
 ROSTER = "roster.json"  # has the players' tokens, so it is deleted after play
-UNLISTED_LEVEL = 8
 JOINERS = 16  # concurrent requests
 DAY_MS = 86400000
 PUBLISH_MS = 500
@@ -39,10 +38,10 @@ def fitted_rate(hunt: Json, settings: dict[str, int]) -> int:
 
 
 class Rehearsal:
-    def __init__(self, file: HuntFile, name: str, servers: list[Server], settings: dict[str, int], level: int) -> None:
+    def __init__(self, file: HuntFile, name: str, servers: list[Server], settings: dict[str, int]) -> None:
         """file: already parsed. name: the id of the copy. settings: the scenario's, whose rate is fitted."""
         self.file, self.servers, self.settings = file, servers, settings
-        self.hunt: Json = {**file.hunt, "hunt": name, **({"listed": False} if level >= UNLISTED_LEVEL else {})}
+        self.hunt: Json = {**file.hunt, "hunt": name, "listed": False}
         self.roster: list[Json] = []
         self.changes: list[str] = []
         if not file.keeps_rate:

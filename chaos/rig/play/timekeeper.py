@@ -37,8 +37,8 @@ class Timekeeper(Organiser):
         super().__exit__(*details)
         self.pool.shutdown()
 
-    def start(self, level: int) -> None:
-        super().start(level)
+    def start(self) -> None:
+        super().start()
         self.running = self.pool.submit(self._run)
 
     def finish(self) -> None:

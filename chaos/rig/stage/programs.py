@@ -7,7 +7,7 @@ from pathlib import Path
 
 from host import Failure
 
-EARLIER_NAME, EARLIER_COMMIT = "0.5.0", "a16455e0"  # the release that upgrades begin with
+EARLIER_NAME, EARLIER_COMMIT = "0.6.0", "7578ccda"  # the release that upgrades begin with
 
 
 def if_there(path: Path) -> Path | None:

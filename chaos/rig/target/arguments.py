@@ -2,7 +2,6 @@
 
 import argparse
 import re
-import sys
 from pathlib import Path
 
 SCENARIO = "rehearsal"  # whose workload is the default
@@ -45,7 +44,7 @@ def join_addresses(words: list[str]) -> list[str]:
 
 
 def complete(parser: argparse.ArgumentParser, given: argparse.Namespace) -> None:
-    """Drops options that do not apply, which earlier releases accepted, and supplies the default scenario."""
+    """Rejects options that do not apply, and supplies the default scenario."""
     if given.target is None and given.scenario is None:
         parser.error("name a scenario (see `cairn-chaos list`), or a cluster with --target")
     if given.target is not None and not given.target.strip():
@@ -55,7 +54,5 @@ def complete(parser: argparse.ArgumentParser, given: argparse.Namespace) -> None
                      "--seconds")
     for name in LOCAL_OPTIONS if given.target else TARGET_OPTIONS:
         if getattr(given, name):
-            print(f"cairn-chaos: --{name.replace('_', '-')} has no effect {'with' if given.target else 'without'} "
-                  "--target", file=sys.stderr)
-            setattr(given, name, parser.get_default(name))
+            parser.error(f"--{name.replace('_', '-')} cannot be used {'with' if given.target else 'without'} --target")
     given.scenario = given.scenario or Path(SCENARIO)

@@ -7,8 +7,8 @@ PERCENT_MAX = 80  # of `players_max`
 
 
 def players_in_use(service: Service) -> int:
-    """The usage counts erased players too, but below level 12 only an epoch has figures. Those may name no hunt, if it
-    was deleted."""
+    """Including the erased. The usage has no figures while the node is not ready, so the latest epoch counts too. Its
+    figures may name no hunt, if that was deleted."""
     answers = [service.insist(path) for path in ("/v1/usage", "/v1/epochs/latest")]
     return max((sum(one.get("players", 0) for one in answer.value["hunts"] if "hunt" in one)
                 for answer in answers if answer.status == 200), default=0)

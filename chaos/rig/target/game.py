@@ -93,7 +93,7 @@ class TargetGame(Game):
     def publish(self, hunt: Json) -> Json:
         """Returns once the version is active. A generated hunt's first prize opens two epochs after it was made."""
         begun_us, is_new = now_us(), not self.temporary.confirmed
-        shown = self.temporary.publish(hunt, self.level)
+        shown = self.temporary.publish(hunt)
         self.publishing_s = (now_us() - begun_us) / 1e6
         until_us = max(int(shown["active_from_epoch"]) * self.epoch_ms * 1000,
                        0 if self.rehearsal else begun_us + 2 * self.epoch_ms * 1000)

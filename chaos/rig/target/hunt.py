@@ -10,7 +10,6 @@ from typing import Any
 
 from asking import RETRIED, Answer
 from host import Failure
-from play.rehearsal import UNLISTED_LEVEL
 from target.service import Service
 
 Json = dict[str, Any]
@@ -49,9 +48,9 @@ class TemporaryHunt:
         if self.service.insist(f"{self.path}/info").status == 200:
             raise self._taken()
 
-    def _marked(self, hunt: Json, level: int) -> Json:
+    def _marked(self, hunt: Json) -> Json:
         title = str(hunt.get("title") or self.id).encode()[:TITLE_BYTES_MAX - len(self.mark)].decode(errors="ignore")
-        return {**hunt, "title": title + self.mark, **({"listed": False} if level >= UNLISTED_LEVEL else {})}
+        return {**hunt, "title": title + self.mark, "listed": False}
 
     def _try_create(self, hunt: Json) -> bool:
         in_doubt, self.may_exist = self.may_exist, True
@@ -85,10 +84,10 @@ class TemporaryHunt:
         hunt: Json | None = self.service.page(self.path)
         return hunt if hunt and hunt.get("title", "").endswith(self.mark) and hunt["version"] >= self.version else None
 
-    def publish(self, hunt: Json, level: int) -> Json:
+    def publish(self, hunt: Json) -> Json:
         """Creates the hunt, or its next version. Returns it as stored."""
         attempt = self._try_replace if self.confirmed else self._try_create
-        self.confirmed = self.service.wait("the hunt to be published", lambda: attempt(self._marked(hunt, level)))
+        self.confirmed = self.service.wait("the hunt to be published", lambda: attempt(self._marked(hunt)))
         return self.wait_shown()
 
     def wait_shown(self) -> Json:

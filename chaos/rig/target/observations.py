@@ -20,9 +20,7 @@ DOWN = {"failed": ("failed", "has failed"), "left": ("stopped", "was stopped")}
 
 
 def groups_of(view: Json) -> dict[int, Json]:
-    """Release 0.3.0 does not show the system group."""
-    system = {SYSTEM: view["system"]} if "system" in view else {}
-    return system | {one["range"]: one for one in view["ranges"]}
+    return {SYSTEM: view["system"]} | {one["range"]: one for one in view["ranges"]}
 
 
 def members_of(view: Json) -> dict[str, Json]:

@@ -106,7 +106,7 @@ class TargetRun(Run):
         """The hunt's times, the players and the record all follow the cluster's clock."""
         if "time_ms" not in view and view["epoch_ms"] > 1000:
             self.say(f"measuring the cluster's clock, for up to {view['epoch_ms'] / 1000:.0f} s")
-        offset_ms = measure_clock_offset_ms(service, view["epoch_ms"])
+        offset_ms = measure_clock_offset_ms(service)
         clock.shift(offset_ms)
         if offset_ms:
             self.say(f"the cluster's clock is {abs(offset_ms) / 1000:.1f} s {'ahead of' if offset_ms > 0 else 'behind'}"
