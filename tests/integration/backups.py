@@ -20,20 +20,14 @@ def replay(*arguments):
 
 
 def check_restore(file, answers):
-    """A cluster that is restored from the file gives the same answers. A failed restore keeps a node from founding."""
+    """A cluster that is restored from the file gives the same answers."""
     with tempfile.TemporaryDirectory(prefix="cairn-restored-") as folder:
         node = stored_node(folder)
-        node.run_once("--restore", file + ".typo", code=78)
-        assert "run cairnd --restore again" in node.run_once(code=78)
         assert "restored as cluster" in node.run_once("--restore", file)
-        open(folder + "/data/restore-incomplete", "x").close()  # as after a crash just before the end
         with node:
             compare(node, answers, "restored,", restored=True)
             play_on(node, answers)
             assert node.stop() == 0
-        assert not os.path.exists(folder + "/data/restore-incomplete")
-        assert "already belongs to a cluster" in node.run_once("--restore", file, code=78)
-        assert not os.path.exists(folder + "/data/restore-incomplete")
 
 
 def start_archiving_cluster(stack, archive):

@@ -59,7 +59,22 @@ def test_a_cluster_of_one_is_restored():
         assert code == 0, complaint
         assert json.loads(said)["epoch"] == made["epoch"], said
         check_restore(file, answers)
+        a_failed_restore_keeps_a_node_from_founding(folder, file)
         damaged_ones_say_what_is_wrong(folder, file)
+
+
+def a_failed_restore_keeps_a_node_from_founding(folder, file):
+    node = stored_node(folder, config={"node.data": folder + "/again"})
+    marker = Path(folder, "again/restore-incomplete")
+    node.run_once("--restore", file + ".typo", code=78)
+    assert "run cairnd --restore again" in node.run_once(code=78)
+    assert "restored as cluster" in node.run_once("--restore", file)
+    marker.touch(exist_ok=False)  # as after a crash just before the end
+    with node:
+        assert node.stop() == 0
+    assert not marker.exists()
+    assert "already belongs to a cluster" in node.run_once("--restore", file, code=78)
+    assert not marker.exists()
 
 
 def damaged_ones_say_what_is_wrong(folder, file):

@@ -75,17 +75,13 @@ TEST(the_overview_lists_every_command_within_79_columns)
         assert_printed(ctl_options[i].name);
 }
 
-TEST(every_command_has_its_own_help)
+TEST(help_can_follow_the_command_or_name_a_group)
 {
-    EACH_COMMAND(command)
-    {
-        char usage[100];
-        (void)snprintf(usage, sizeof usage, "Usage: cairnctl %s %s", command->name, command->usage);
-        assert_int_equal(run("cairnctl help %s", command->name), 0);
-        assert_printed(usage);
-        assert_fits();
+    static const char *const names[] = {"status", "hunts put", "backup"};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        assert_int_equal(run("cairnctl help %s", names[i]), 0);
         char *help = strdup(output);
-        assert_int_equal(run("cairnctl %s --help", command->name), 0);
+        assert_int_equal(run("cairnctl %s --help", names[i]), 0);
         assert_string_equal(output, help);
         free(help);
     }
@@ -122,26 +118,35 @@ static bool is_accepted(const struct ctl_command_info *command, const struct arg
     return true;
 }
 
-TEST(a_command_accepts_exactly_the_options_in_its_help)
+/* The help and the parser both follow the command's row. Each check of the parser starts a process,
+ * so it is tried with each option once where that is listed, and once where it is not. */
+TEST(every_command_has_its_own_help_with_exactly_the_options_that_it_accepts)
 {
-    unsigned unlisted = 0;
+    bool tried[CTL_OPTIONS][2] = {};
     EACH_COMMAND(command)
     {
+        char usage[100];
+        (void)snprintf(usage, sizeof usage, "Usage: cairnctl %s %s", command->name, command->usage);
         assert_int_equal(run("cairnctl help %s", command->name), 0);
+        assert_printed(usage);
+        assert_fits();
         const char *section = strstr(output, "\nOptions:\n");
         char *help = strdup(section != NULL ? section : "");
-        for (const struct argp_option *option = &ctl_options[CTL_DRY_RUN];
-             option < &ctl_options[CTL_OPTIONS]; option++) {
+        for (int i = CTL_DRY_RUN; i < CTL_OPTIONS; i++) {
+            const struct argp_option *option = &ctl_options[i];
             char entry[40];
             (void)snprintf(entry, sizeof entry, " --%s%c", option->name,
                            option->arg != NULL ? '=' : ' ');
-            /* Each check starts a process, so unlisted options are only sampled. */
             const bool listed = strstr(help, entry) != NULL;
-            if ((listed || unlisted++ % 8 == 0) && listed != is_accepted(command, option))
+            if (listed != ((command->options & CTL_BIT(i)) != 0) ||
+                (!tried[i][listed] && listed != is_accepted(command, option)))
                 fail_msg("the help of `%s` is wrong about --%s", command->name, option->name);
+            tried[i][listed] = true;
         }
         free(help);
     }
+    for (int i = CTL_DRY_RUN; i < CTL_OPTIONS; i++)
+        assert_true(tried[i][false] && tried[i][true]);
 }
 
 TEST(an_unknown_command_suggests_the_nearest)
