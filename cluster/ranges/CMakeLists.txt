@@ -8,7 +8,6 @@ cairn_sources(cairn_cluster
     range_ledger.c
     range_pauses.c
     range_player_commands.c
-    range_promises.c
     range_purge.c
     range_recover.c
     range_restore.c

@@ -1,6 +1,7 @@
 #include "cluster/ranges/range_ledger.h"
 
 #include "cluster/base/check.h"
+#include "cluster/legacy/cut_ledgers.h"
 
 /* The engine's lists, each with a read position. */
 struct range_ledger_lists {
@@ -40,22 +41,6 @@ static void read_engine(const struct engine *engine, uint64_t epoch, struct aren
     }
 }
 
-static const struct ledger_claim *list_claims(const struct engine_claim *first, uint32_t count,
-                                              struct arena *arena)
-{
-    struct ledger_claim *claims = arena_alloc(arena, count * sizeof *claims);
-    for (uint32_t i = 0; i < count; i++) {
-        claims[i] = (struct ledger_claim){
-            .player = first[i].player,
-            .seq = first[i].seq,
-            .uncertainty_us = first[i].uncertainty_us,
-            .hlc = first[i].hlc,
-            .log_index = first[i].log_index,
-        };
-    }
-    return claims;
-}
-
 static const uint64_t *list_stamps(const struct engine_claim *first, uint32_t count,
                                    struct arena *arena)
 {
@@ -75,14 +60,11 @@ static struct ledger_treasure consume_treasure(struct range_ledger_lists *lists,
            first[count].treasure == first->treasure)
         count++;
     lists->claim_at += count;
-    struct ledger_treasure treasure = {.number = first->treasure, .claim_count = count};
-    if (lists->complete) {
-        treasure.stamps = list_stamps(first, count, arena);
-    } else {
-        treasure.supply = first->supply;
-        treasure.claims = list_claims(first, count, arena);
-    }
-    return treasure;
+    if (!lists->complete)
+        return cut_ledgers_treasure(first, count, arena);
+    return (struct ledger_treasure){.number = first->treasure,
+                                    .claim_count = count,
+                                    .stamps = list_stamps(first, count, arena)};
 }
 
 static void consume_treasures(struct range_ledger_lists *lists, struct arena *arena,

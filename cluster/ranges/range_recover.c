@@ -7,6 +7,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_closing.h"
 #include "cluster/ranges/range_state_internal.h"
+#include "cluster/ranges/range_versions.h"
 
 uint64_t range_recover_began(const struct range_state *state, uint16_t hunt)
 {
@@ -54,7 +55,7 @@ enum status range_recover_forget(struct range_state *state, uint64_t hunts)
         if ((hunts >> hunt & 1) == 0)
             continue;
         forget_versions(state, hunt);
-        range_frozen_drop(&state->frozen, hunt);
+        range_versions_unfreeze(state, hunt);
         range_recover_set_pause(state, hunt, &(struct range_pause){0});
     }
     return STATUS_OK;

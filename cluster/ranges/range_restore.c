@@ -111,7 +111,7 @@ static enum status restore_head(struct range_restore *restore, const struct snap
         return status;
     if (item->level >= LEVEL_HUNT_COMMANDS &&
         (!range_pauses_take(&restore->state->pauses, &reader) ||
-         !range_frozen_take(&restore->state->frozen, &reader) ||
+         !retained_freezes_take(&restore->state->retained, &reader) ||
          !range_ended_take(&restore->state->ended, &reader)))
         return STATUS_CORRUPT;
     if (item->level >= LEVEL_SUPPLY_TABLES)
@@ -224,7 +224,7 @@ static enum status restore_summary(struct range_restore *restore, const struct s
         return status == STATUS_NO_MEMORY ? status : STATUS_CORRUPT;
     status = state->kept.count < restore->summaries
                  ? range_kept_restore(&state->kept, restore->range, summary)
-                 : range_frozen_restore(&state->frozen, restore->range, summary);
+                 : retained_freezes_restore(&state->retained, restore->range, summary);
     if (status != STATUS_OK)
         summary_release(summary);
     return status;
@@ -248,7 +248,7 @@ static bool is_complete(const struct range_restore *restore)
     return restore->hunts_seen == restore->hunts && restore->judging_seen == restore->judging &&
            state->coming_count == restore->coming && state->settling.count == restore->parts &&
            kept->count == restore->summaries && next == state->open_epoch &&
-           range_frozen_restored(&state->frozen);
+           retained_freezes_restored(&state->retained);
 }
 
 static enum status restore_end(struct range_restore *restore)

@@ -11,7 +11,7 @@
 
 #define HEAD_BYTES_MAX                                                                             \
     (SNAPSHOT_HEAD_BYTES_MAX + 7 * 8 + HUNTS_MAX * 4 + 3 * 2 + 2 * 4 + ENGINE_HEAD_BYTES +         \
-     RANGE_PAUSES_BYTES + RANGE_FROZEN_BYTES + RANGE_ENDED_BYTES + RANGE_CAPACITY_BYTES)
+     RANGE_PAUSES_BYTES + RETAINED_FREEZES_BYTES + RANGE_ENDED_BYTES + RANGE_CAPACITY_BYTES)
 
 static uint16_t count_hunts(const struct range_state *state)
 {
@@ -59,7 +59,7 @@ static enum status add_head(const struct range_state *state, const struct snapsh
     engine_put_head(state->engine, &writer);
     if (state->level >= LEVEL_HUNT_COMMANDS) {
         range_pauses_put(&state->pauses, &writer);
-        range_frozen_put(&state->frozen, &writer);
+        retained_freezes_put(&state->retained, &writer);
         range_ended_put(&state->ended, &writer);
     }
     if (state->level >= LEVEL_SUPPLY_TABLES)
@@ -147,8 +147,8 @@ static enum status add_summaries(const struct range_state *state, struct snapsho
         status = snapshot_add_summary(snapshot, state->kept.list[i]);
     for (uint32_t i = 0;
          i < HUNTS_MAX && status == STATUS_OK && state->level >= LEVEL_FROZEN_BOARDS; i++) {
-        if (state->frozen.hunts[i].summary != NULL)
-            status = snapshot_add_summary(snapshot, state->frozen.hunts[i].summary);
+        if (state->retained.hunts[i].summary != NULL)
+            status = snapshot_add_summary(snapshot, state->retained.hunts[i].summary);
     }
     return status;
 }

@@ -6,8 +6,9 @@
  *                       u16 active versions, u16 pending versions, u32 parts, u32 summaries,
  *                       from level 9 u32 players_max (range_capacity.h), from level 14 u64 time
  *                       before which no photo expires, the engine's head (engine_snapshot.h); from
- *                       level 3 also the paused (range_pauses.h), frozen (range_frozen.h) and
- *                       deleted (range_ended.h) hunts; from level 13 supplies (range_supplies.h)
+ *                       level 3 also the paused (range_pauses.h), frozen
+ *                       (legacy/retained_freezes.h) and deleted (range_ended.h) hunts; from level
+ *                       13 supplies (range_supplies.h)
  *   SECTION_HUNT        engine_snapshot.h; sorted by number
  *   SECTION_DEFINITION  u8 1: active, 2: pending; u16 hunt, u32 version, u64 promise, u64 active
  *                       from (both 0 if active), from level 12 and if pending u32 the pause that it

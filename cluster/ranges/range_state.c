@@ -9,10 +9,10 @@
 #include "cluster/base/hlc.h"
 #include "cluster/epochs/summary_codec.h"
 #include "cluster/hunt/engine_photos.h"
+#include "cluster/legacy/range_promises.h"
 #include "cluster/ranges/range_capacity.h"
 #include "cluster/ranges/range_closing.h"
 #include "cluster/ranges/range_player_commands.h"
-#include "cluster/ranges/range_promises.h"
 #include "cluster/ranges/range_state_internal.h"
 #include "cluster/ranges/range_summary.h"
 #include "cluster/ranges/range_versions.h"
@@ -67,7 +67,8 @@ void range_state_free(struct range_state *state)
     settling_fini(&state->settling);
     range_supplies_drop(&state->supplies, UINT64_MAX);
     range_kept_fini(&state->kept);
-    range_frozen_fini(&state->frozen);
+    range_frozen_drop_views(&state->frozen);
+    retained_freezes_fini(&state->retained);
     range_ended_fini(&state->ended);
     graveyard_close(&state->graveyard);
     for (uint32_t i = 0; i < state->coming_count; i++)
@@ -133,7 +134,7 @@ static enum status close_run(struct range_state *state, uint64_t through, struct
     const enum status kept = range_kept_add(&state->kept, summary);
     if (kept != STATUS_OK)
         return kept;
-    range_frozen_closed(&state->frozen, summary);
+    retained_freezes_closed(&state->retained, summary);
 
     engine_close_epoch(state->engine);
     expire_photos(state, state->open_epoch * state->epoch_ms, (through + 1) * state->epoch_ms);
@@ -559,8 +560,9 @@ enum status range_state_begin_apply(struct range_state *state, uint64_t index,
         if (state->level < LEVEL_SUPPLY_TABLES && record.level >= LEVEL_SUPPLY_TABLES)
             range_supplies_restart(&state->supplies, state->learned);
         state->level = record.level;
+        range_frozen_drop_views(&state->frozen);
         if (state->level >= LEVEL_FROZEN_FIXED)
-            range_frozen_fini(&state->frozen); /* its summaries could keep erased names */
+            retained_freezes_fini(&state->retained); /* its summaries could keep erased names */
         state->last_hlc = engine_raise(state->engine, state->level, state->last_hlc, index);
         range_capacity_update(state);
     }
@@ -651,11 +653,6 @@ const struct ledger_usage *range_state_unsettled(const struct range_state *state
 uint64_t range_state_all_settled_next(const struct range_state *state)
 {
     return state->kept.all_settled_next;
-}
-
-struct summary *range_state_frozen(const struct range_state *state, uint64_t epoch)
-{
-    return range_frozen_find(&state->frozen, epoch);
 }
 
 struct engine *range_state_engine(struct range_state *state)

@@ -14,7 +14,7 @@
  *   between ranges, but each epoch's tie rule does not.
  * - Which level applies: the highest of any record in this log so far (values/record.h).
  * - How many players and receipts it can hold (range_capacity.h).
- * - Which version of a hunt is active (range_versions.h, range_promises.h).
+ * - Which version of a hunt is active (range_versions.h, legacy/range_promises.h).
  *
  * Not thread-safe. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_STATE_H
@@ -114,9 +114,6 @@ bool range_state_newest_version(const struct range_state *state, uint16_t hunt,
 /* Returns false if VERSION for this epoch would be ignored, because a version of the hunt is
  * unresolved or too many are waiting. */
 bool range_state_accepts_version(const struct range_state *state, uint16_t hunt, uint64_t epoch);
-/* Returns true if the definition might be deferred (range_versions.h), should it arrive late. */
-bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
-                           const struct definition *definition);
 /* Returns true if a version whose epoch has opened is waiting for the next one. */
 bool range_state_defers_version(const struct range_state *state, uint16_t hunt);
 
@@ -156,9 +153,6 @@ const struct ledger_usage *range_state_unsettled(const struct range_state *state
 
 /* Returns the first epoch not settled by all ranges, according to this range's log. */
 uint64_t range_state_all_settled_next(const struct range_state *state);
-
-/* Returns the summary retained for a hunt that was frozen at the end of this epoch, or NULL. */
-struct summary *range_state_frozen(const struct range_state *state, uint64_t epoch);
 
 struct engine *range_state_engine(struct range_state *state);
 

@@ -2,17 +2,18 @@
  *
  *   range_state.c     applies records
  *   range_versions.c  schedules and activates versions of hunts
- *   range_promises.c  schedules them in two phases
  *   range_closing.c   decides which hunts have ended
  *   range_capacity.c  raises the capacity
  *   range_snapshot.c  writes snapshots
  *   range_restore.c   reads snapshots
  *   range_backup.c    queries for backups
- *   range_recover.c   changes for recovery */
+ *   range_recover.c   changes for recovery
+ *   ../legacy/        applies what only logs of earlier levels have */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_STATE_INTERNAL_H
 #define CAIRN_CLUSTER_RANGES_RANGE_STATE_INTERNAL_H
 
 #include "cluster/hunt/graveyard.h"
+#include "cluster/legacy/retained_freezes.h"
 #include "cluster/ranges/range_ended.h"
 #include "cluster/ranges/range_frozen.h"
 #include "cluster/ranges/range_kept.h"
@@ -24,7 +25,7 @@
 /* Limit of pending versions. */
 #define COMING_MAX (HUNT_VERSIONS_SCHEDULED_MAX * HUNTS_MAX)
 
-/* A pending hunt version: awaiting RESOLVE (range_promises.h), or waiting for its epoch to open. */
+/* A pending hunt version: awaiting its epoch, or RESOLVE (legacy/range_promises.h). */
 struct coming {
     uint16_t hunt;
     uint32_t version;
@@ -50,6 +51,7 @@ struct range_state {
     struct range_kept kept;
     struct range_pauses pauses;
     struct range_frozen frozen;
+    struct retained_freezes retained;
     struct range_ended ended;
     uint32_t coming_count;
     struct coming coming[COMING_MAX];

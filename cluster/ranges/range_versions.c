@@ -6,6 +6,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/definition_share.h"
 #include "cluster/hunt/work.h"
+#include "cluster/legacy/cut_ledgers.h"
 #include "cluster/ranges/range_state_internal.h"
 #include "cluster/ranges/version_record.h"
 #include "cluster/values/levels.h"
@@ -42,12 +43,19 @@ enum status range_versions_admit(struct range_state *state, const struct record 
 
 /* --- Activation ------------------------------------------------------------------------------- */
 
+void range_versions_unfreeze(struct range_state *state, uint16_t hunt)
+{
+    CHECK(hunt < HUNTS_MAX);
+    frozen_view_free(&state->frozen.views[hunt]);
+    retained_freezes_drop(&state->retained, hunt);
+}
+
 /* A deleted hunt's final version is a tombstone, and judges nothing. */
 static void end_hunt(struct range_state *state, const struct coming *last)
 {
     engine_end(state->engine, last->hunt);
     range_pauses_end(&state->pauses, last->hunt, range_state_pause(state, last->hunt));
-    range_frozen_drop(&state->frozen, last->hunt);
+    range_versions_unfreeze(state, last->hunt);
     graveyard_add(&state->graveyard, state->judging[last->hunt]);
     graveyard_add(&state->graveyard, last->definition);
     state->judging[last->hunt] = NULL;
@@ -84,9 +92,9 @@ enum status range_versions_activate(struct range_state *state, uint16_t hunt)
         drop_coming(state, at);
         uint64_t last;
         if (!definition_frozen(due.definition, state->epoch_ms, &last))
-            range_frozen_drop(&state->frozen, due.hunt);
+            range_versions_unfreeze(state, due.hunt);
         else if (state->level < LEVEL_FROZEN_FIXED)
-            range_frozen_from(&state->frozen, due.hunt, last, &state->kept);
+            retained_freezes_begin(&state->retained, due.hunt, last, &state->kept);
     }
     return STATUS_OK;
 }
@@ -138,30 +146,6 @@ bool range_state_defers_version(const struct range_state *state, uint16_t hunt)
             return true;
     }
     return false;
-}
-
-bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
-                           const struct definition *definition)
-{
-    if (state->level >= LEVEL_SUPPLY_TABLES)
-        return definition->ends;
-    /* Entries in flight may activate a waiting version before this one, so the active supplies may
-     * not be the ones that it changes. */
-    for (uint32_t i = 0; i < state->coming_count; i++) {
-        if (state->coming[i].hunt == hunt)
-            return true;
-    }
-    return definition->ends || engine_changes_supply(state->engine, hunt, definition);
-}
-
-/* Below LEVEL_SUPPLY_TABLES, the open epoch's ledger is cut at the supplies with which it closes,
- * so a change of supply waits for the next epoch if this one has pending claims. */
-static bool must_defer(const struct range_state *state, uint16_t hunt,
-                       const struct definition *definition)
-{
-    return definition->ends || (state->level < LEVEL_SUPPLY_TABLES &&
-                                engine_changes_supply(state->engine, hunt, definition) &&
-                                engine_has_pending(state->engine, hunt, state->open_epoch));
 }
 
 static enum status make_definition(struct range_state *state, const struct record *record,
@@ -220,8 +204,8 @@ static enum status apply_version(struct range_state *state, const struct record 
                                      .definition = definition});
     if (body.amendment.base == 0)
         status = engine_date_treasures(state->engine, hunt, definition, body.first_epochs);
-    if (status == STATUS_OK && record->epoch <= state->open_epoch &&
-        !must_defer(state, hunt, definition))
+    if (status == STATUS_OK && record->epoch <= state->open_epoch && !definition->ends &&
+        !cut_ledgers_defer(state, hunt, definition))
         status = range_versions_activate(state, hunt);
     state->outdated_epoch[hunt] =
         range_state_defers_version(state, hunt) ? state->open_epoch : state->judged_epoch[hunt];

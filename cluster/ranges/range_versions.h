@@ -2,8 +2,8 @@
  * activation. For the range's state machine.
  *
  * A version activates when its epoch opens, or at once if that has opened. But a late tombstone is
- * deferred to the next epoch, and below LEVEL_SUPPLY_TABLES so is a late change of supply if the
- * hunt has pending claims in the open one. Later versions wait behind it. Not thread-safe. */
+ * deferred to the next epoch (see also legacy/cut_ledgers.h). Later versions wait behind it. Not
+ * thread-safe. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_VERSIONS_H
 #define CAIRN_CLUSTER_RANGES_RANGE_VERSIONS_H
 
@@ -25,6 +25,9 @@ MUST_USE enum status range_versions_admit(struct range_state *state, const struc
                                           struct definition *definition, bool whole);
 /* Removes a version from `coming`, unused. */
 void range_versions_discard(struct range_state *state, uint32_t at);
+
+/* Drops what is kept for the frozen board of a hunt. */
+void range_versions_unfreeze(struct range_state *state, uint16_t hunt);
 
 /* Activates the versions of one hunt, or of ALL_HUNTS, whose epoch has opened, in log order. */
 MUST_USE enum status range_versions_activate(struct range_state *state, uint16_t hunt);

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "cluster/legacy/range_promises.h"
 #include "cluster/ranges/range_recover.h"
 #include "cluster/ranges/version_record.h"
 #include "cluster/recovery/recovery_parts.h"
@@ -114,16 +115,11 @@ static void merge_first_epochs(struct recovery *recovery)
 
 /* --- From the system group to the ranges ------------------------------------------------------ */
 
-static enum status resolve(struct recovery *recovery, uint32_t range, uint16_t hunt,
-                           const struct hunt_version *version, uint32_t number)
+/* `hunt` is NULL to cancel the version. */
+static enum status resolve(struct recovery *recovery, uint32_t range, const struct hunt *hunt,
+                           const struct range_learned *learned)
 {
-    const bool active = version != NULL && version->state == VERSION_ACTIVE;
-    struct record record = {
-        .kind = RECORD_RESOLVE,
-        .hunt = hunt,
-        .version = number,
-        .epoch = active ? version->active_from_epoch : RECORD_NO_EPOCH,
-    };
+    struct record record = range_promises_resolution(hunt, learned);
     return recovery_apply(recovery, range, &record);
 }
 
@@ -132,12 +128,9 @@ static enum status resolve_learned(struct recovery *recovery, uint32_t range)
 {
     struct range_learned learned;
     enum status status = STATUS_OK;
-    while (status == STATUS_OK && range_state_unresolved(recovery->ranges[range], 0, &learned)) {
-        const struct hunt *hunt = system_state_hunt(recovery->system, learned.hunt);
-        const struct hunt_version *version =
-            hunt != NULL ? hunt_version(hunt, learned.version) : NULL;
-        status = resolve(recovery, range, learned.hunt, version, learned.version);
-    }
+    while (status == STATUS_OK && range_state_unresolved(recovery->ranges[range], 0, &learned))
+        status =
+            resolve(recovery, range, system_state_hunt(recovery->system, learned.hunt), &learned);
     return status;
 }
 
@@ -155,7 +148,8 @@ static enum status learn_and_resolve(struct recovery *recovery, uint32_t range,
     free(body);
     if (status != STATUS_OK)
         return status;
-    return resolve(recovery, range, hunt->number, judges ? version : NULL, version->version);
+    const struct range_learned learned = {.hunt = hunt->number, .version = version->version};
+    return resolve(recovery, range, judges ? hunt : NULL, &learned);
 }
 
 /* Returns the oldest version to activate. Earlier ones are learned only for treasure names. */

@@ -118,7 +118,6 @@ struct cluster {
     struct settle_progress settling;
     struct rollout rollout;
     struct version_decisions deciding;
-    struct promises promises;
     struct learning learning;
     struct erased_starts erased_starts;
     struct pausing pausing;

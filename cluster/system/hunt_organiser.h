@@ -29,9 +29,8 @@
     (2 * HUNT_FILES_BYTES_MAX + 24 * ORGANISER_HUNT_BYTES_MAX * (uint32_t)(ranges))
 #define ORGANISER_BYTES_PER_S (16u << 10)
 
-/* One organiser's part of the pending requests, and of the versions that wait for their epoch. */
+/* One organiser's part of the pending requests. */
 #define ORGANISER_REQUESTS_MAX 4
-#define ORGANISER_VERSIONS_MAX 8
 
 /* An organiser's upload may not raise the files of all hunts with an organiser beyond this. */
 #define ORGANISERS_FILES_BYTES_MAX (CLUSTER_FILES_BYTES_MAX / 4 * 3)

@@ -3,7 +3,7 @@
 #include "cluster/hunt/phase.h"
 #include "cluster/values/levels.h"
 
-/* Below LEVEL_VERSIONS, a version is scheduled at most two epochs ahead (step/hunts/promises.h).
+/* Below LEVEL_VERSIONS, a version is scheduled at most two epochs ahead (legacy/range_promises.h).
  * One more allows for a node whose clock is still in the previous epoch. */
 #define SCHEDULED_EPOCHS_MAX 3
 

@@ -2,6 +2,7 @@
 
 #include "cluster/hunt/work.h"
 #include "cluster/hunt_numbers.h"
+#include "cluster/legacy/cut_ledgers.h"
 #include "cluster/step/hunts/exchange.h"
 #include "cluster/step/hunts/frozen.h"
 #include "cluster/step/replicas/quiesce.h"
@@ -36,30 +37,24 @@ void epochs_free(struct cluster *cluster)
     merge_free(cluster->boards.merge);
 }
 
-/* An idle range proposes CLOSE once the clock has passed the epoch boundary. */
+/* An idle range proposes CLOSE once the clock has passed the epoch boundary. One with a promise
+ * waits for RESOLVE: until then its summaries could not list the hunt as ended, and a board that
+ * was final before a migration would stop being so. */
 void epochs_tick_range(struct cluster *cluster, struct range_replica *local)
 {
     const uint32_t epoch_ms = cluster_settings(cluster)->epoch_ms;
     const uint64_t now = epoch_of(hlc_from_us(cluster->now.physical_us), epoch_ms);
-    const uint64_t open = range_state_open_epoch(local->state);
-    if (now <= open)
-        return;
-    uint64_t through = now - 1;
-    const uint64_t promise = promises_limit(local);
-    if (promise != PROMISE_NONE && through >= promise) {
-        if (promise <= open)
-            return;
-        through = promise - 1;
-    }
-    if (local->logged.close_through >= through)
+    if (now <= range_state_open_epoch(local->state) || local->logged.close_through >= now - 1 ||
+        promises_limit(local) != PROMISE_NONE)
         return;
     const struct record record = {
         .kind = RECORD_CLOSE,
-        .epoch = through,
+        .level = cut_ledgers_close_level(local->state, cluster_level(cluster)),
+        .epoch = now - 1,
     };
     uint64_t index;
     if (replicas_propose(cluster, local->replica.group, &record, &index) == STATUS_OK)
-        local->logged.close_through = through;
+        local->logged.close_through = record.epoch;
 }
 
 uint64_t epochs_next_us(const struct cluster *cluster)
@@ -297,6 +292,7 @@ bool cluster_board_final(const struct cluster *cluster, const struct global_boar
     const uint32_t epoch_ms = cluster_settings(cluster)->epoch_ms;
     if (hunt == NULL || !board->complete)
         return false;
+    /* Just after a migration, the newest boards may be from below LEVEL_ENDED_LISTS. */
     if (!board->has_endings)
         return cluster_system_current(cluster) &&
                hunt_is_final(hunt, epoch_ms, board->settled_next);

@@ -9,8 +9,7 @@
 
 void erased_starts_received(struct cluster *cluster, const struct erased_start_message *message)
 {
-    if (cluster_level(cluster) < LEVEL_HASHED_STARTS || !system_leads(cluster) ||
-        !cluster_has_capacity(cluster))
+    if (!system_leads(cluster) || !cluster_has_capacity(cluster))
         return;
     const struct record record = {
         .kind = RECORD_HASH_START, .hunt = message->hunt, .player = message->hashed};
@@ -65,7 +64,7 @@ static bool search_hunt(struct cluster *cluster, const struct hunt *hunt)
 void erased_starts_tick(struct cluster *cluster)
 {
     struct erased_starts *search = &cluster->erased_starts;
-    if (cluster_level(cluster) < LEVEL_HASHED_STARTS || cluster_now_ms(cluster) < search->due_ms)
+    if (cluster_now_ms(cluster) < search->due_ms)
         return;
     search->due_ms = cluster_now_ms(cluster) + ERASED_STARTS_SEARCH_MS;
     const uint32_t hunts = system_state_hunts(cluster->system);

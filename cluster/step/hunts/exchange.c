@@ -5,7 +5,6 @@
 
 #include "cluster/epochs/summary_codec.h"
 #include "cluster/step/hunts/epochs.h"
-#include "cluster/step/hunts/frozen.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/hunts/settle.h"
@@ -30,15 +29,9 @@
 /* How long such a node then waits for its own replica before it pulls the summary. */
 #define ANNOUNCED_WAIT_MS 1000
 
-static bool sends_deltas(const struct cluster *cluster)
-{
-    return cluster_level(cluster) >= LEVEL_SUMMARY_DIGESTS;
-}
-
 /* --- Finding summaries ------------------------------------------------------------------------ */
 
-/* Finds the local replica's summary that covers the epoch. One that is retained for a frozen hunt
- * may have been merged with others, so settlement may trust only its ledger. */
+/* Finds the local replica's summary that covers the epoch, or NULL. An old one has no boards. */
 static struct summary *find_kept(const struct cluster *cluster, uint32_t range, uint64_t epoch,
                                  bool *ret_whole)
 {
@@ -51,8 +44,7 @@ static struct summary *find_kept(const struct cluster *cluster, uint32_t range, 
         end--;
     const bool found = end > 0 && epoch <= kept[end - 1]->through;
     *ret_whole = found && end > whole;
-    struct summary *frozen = *ret_whole ? NULL : range_state_frozen(local->state, epoch);
-    return frozen == NULL && found ? kept[end - 1] : frozen;
+    return found ? kept[end - 1] : NULL;
 }
 
 /* Finds the summary with boards that ends with the epoch. It prefers the local replica's, so that
@@ -83,11 +75,10 @@ static void push(struct cluster *cluster, struct summary *summary)
 {
     struct summary_offer offer = {.summary = summary, .whole = true};
     struct summary_offer announcement = {.summary = summary, .base = summary, .whole = true};
-    if (sends_deltas(cluster) && summary->from > 0)
+    if (summary->from > 0)
         offer.base = find_base(cluster, summary->range, summary->from - 1);
-    const bool announces = sends_deltas(cluster) &&
-                           summary_encoded_size(summary, offer.base) >
-                               summary_encoded_size(summary, summary) + REPLICA_PUSH_BYTES_MAX;
+    const bool announces = summary_encoded_size(summary, offer.base) >
+                           summary_encoded_size(summary, summary) + REPLICA_PUSH_BYTES_MAX;
     for (uint32_t at = 0; at < system_state_members(cluster->system); at++) {
         const uint64_t node = system_state_member(cluster->system, at)->id;
         /* A push that does not fit is pulled later. */
@@ -182,7 +173,7 @@ static bool send_pull(struct cluster *cluster, uint64_t node, uint32_t range, ui
         return false;
     struct message message = {.kind = MESSAGE_PULL, .pull = {.range = range, .epoch = epoch}};
     const struct summary *base = merge_newest_summary(cluster->boards.merge, range);
-    if (base != NULL && sends_deltas(cluster)) {
+    if (base != NULL) {
         message.pull.has_base = true;
         message.pull.base_epoch = base->through;
         message.pull.base_digest = base->boards->digest;
@@ -191,7 +182,7 @@ static bool send_pull(struct cluster *cluster, uint64_t node, uint32_t range, ui
     return true;
 }
 
-bool exchange_pull(struct cluster *cluster, uint32_t range, uint64_t epoch)
+static bool pull_summary(struct cluster *cluster, uint32_t range, uint64_t epoch)
 {
     return send_pull(cluster, pull_target(cluster, range), range, epoch);
 }
@@ -243,7 +234,7 @@ static uint32_t pull_boards(struct cluster *cluster)
         for (uint32_t i = 0;
              i < count && pulls < caps_or(cluster->config.caps.summary_pulls, PULL_MAX); i++) {
             if (!seen[missing[i]] && !closes_soon(cluster, missing[i], epoch))
-                pulls += exchange_pull(cluster, missing[i], epoch);
+                pulls += pull_summary(cluster, missing[i], epoch);
             seen[missing[i]] = true;
         }
     }
@@ -315,7 +306,7 @@ static void pull_ledgers(struct cluster *cluster, uint32_t pulls)
         if (unknown <= newest && fill_locally(cluster, range, &unknown) && unknown <= newest &&
             !closes_soon(cluster, range, unknown) &&
             pulls < caps_or(cluster->config.caps.summary_pulls, PULL_MAX))
-            pulls += exchange_pull(cluster, range, unknown);
+            pulls += pull_summary(cluster, range, unknown);
     }
 }
 
@@ -365,7 +356,7 @@ static enum status accept_and_continue(struct cluster *cluster, struct summary *
     const enum status status = epochs_received(cluster, summary, whole);
     if (status == STATUS_OK && lacked && first_missing(cluster, summary->range, &after) &&
         after > before && cluster_has_capacity(cluster))
-        (void)exchange_pull(cluster, summary->range, after);
+        (void)pull_summary(cluster, summary->range, after);
     return status;
 }
 
@@ -373,8 +364,6 @@ static enum status accept_and_continue(struct cluster *cluster, struct summary *
 static enum status accept_summary(struct cluster *cluster, struct summary *summary, bool whole)
 {
     enum status status = STATUS_OK;
-    if (summary->boards->hunt_count > 0)
-        frozen_received(cluster, summary);
     if (can_be_over(cluster, summary->through))
         status = accept_and_continue(cluster, summary, whole);
     summary_release(summary);

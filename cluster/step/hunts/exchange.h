@@ -2,10 +2,10 @@
  * pushes each summary when its epochs close. Pushes can be lost, so nodes also pull what they lack.
  * Large summaries travel in parts (summary_parts.h).
  *
- * From LEVEL_SUMMARY_DIGESTS on, a push is a delta against the range's previous summary
- * (epochs/summary_codec.h), so a range without changes costs about a hundred bytes. A node that
- * lacks that base pulls the summary at once. A pull names the newest summary that the node has, and
- * the response is a delta against it if the responder has it too.
+ * A push is a delta against the range's previous summary (epochs/summary_codec.h), so a range
+ * without changes costs about a hundred bytes. A node that lacks that base pulls the summary at
+ * once. A pull names the newest summary that the node has, and the response is a delta against it
+ * if the responder has it too.
  *
  * A node with a replica computes the summary itself, so a large one is only announced to it. It
  * compares its own with the leader's. A difference raises the alarm that the range has diverged. */
@@ -47,8 +47,6 @@ void exchange_part_pulled(struct cluster *cluster, uint64_t node,
                           const struct summary_position *position);
 MUST_USE enum status exchange_part_received(struct cluster *cluster, uint64_t node,
                                             const struct summary_part_message *part);
-/* Sends a pull request for the range's summary of the epoch. Returns false if none was sent. */
-bool exchange_pull(struct cluster *cluster, uint32_t range, uint64_t epoch);
 /* Periodically pulls the summaries that boards and settlement still lack. */
 void exchange_tick(struct cluster *cluster);
 

@@ -84,7 +84,7 @@ void following_proposed(struct range_replica *local, uint16_t hunt,
     uint64_t *may_defer = &local->logged.following.may_defer;
     local->logged.learning.versions[hunt] = version->version;
     *may_defer &= ~(UINT64_C(1) << hunt);
-    *may_defer |= (uint64_t)range_state_may_defer(local->state, hunt, version->definition) << hunt;
+    *may_defer |= (uint64_t)version->definition->ends << hunt;
 }
 
 /* Returns true if the next version is a whole definition, which is left to learning.h. */
@@ -188,8 +188,6 @@ static void report(struct cluster *cluster, struct range_replica *local)
 
 void following_tick_range(struct cluster *cluster, struct range_replica *local)
 {
-    if (cluster_level(cluster) < LEVEL_VERSIONS)
-        return;
     for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
         const struct hunt *hunt = system_state_hunt(cluster->system, i);
         if (follow(cluster, local, hunt))
@@ -230,7 +228,7 @@ bool following_catch_up(struct cluster *cluster, struct range_replica *local, ui
         return true;
     dispatch_enter_term(cluster, local);
     pausing_catch_up(cluster, local, hunt);
-    return cluster_level(cluster) < LEVEL_VERSIONS || catch_up_version(cluster, local, hunt);
+    return catch_up_version(cluster, local, hunt);
 }
 
 bool following_lacks_hunt(const struct cluster *cluster, const struct range_replica *local,
@@ -241,6 +239,6 @@ bool following_lacks_hunt(const struct cluster *cluster, const struct range_repl
     /* The request's sender may have a newer system state, so an unknown hunt may exist. */
     if (hunt == NULL)
         return learned == 0;
-    return cluster_level(cluster) >= LEVEL_VERSIONS && (hunt->ended_from == 0 || learned == 0) &&
-           learned < hunt->newest && range_state_hunt_id(local->state, number) == NULL;
+    return (hunt->ended_from == 0 || learned == 0) && learned < hunt->newest &&
+           range_state_hunt_id(local->state, number) == NULL;
 }

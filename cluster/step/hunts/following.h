@@ -25,7 +25,7 @@ struct range_replica;
 
 /* A range's leader, in one term. */
 struct range_following {
-    uint64_t may_defer;          /* bitmap by hunt: the VERSION in flight may be deferred */
+    uint64_t may_defer;          /* bitmap by hunt: the VERSION in flight is a tombstone */
     uint32_t dropped[HUNTS_MAX]; /* the tombstone's version in the last DROP */
     uint64_t reported;           /* a digest of the last reports */
     uint32_t sent;               /* how many of them have been sent in this round */

@@ -1,18 +1,11 @@
 #include "cluster/step/hunts/frozen.h"
 
-#include <stdlib.h>
-
 #include "cluster/hunt_numbers.h"
-#include "cluster/step/hunts/exchange.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 #include "cluster/system/hunt_versions.h"
 
 #define LOOK_MS 250
-/* After LOOKS_OFTEN attempts, make only one in LOOKS_SELDOM: a range that learned of the freeze too
- * late has no summary. */
-#define LOOKS_OFTEN  40
-#define LOOKS_SELDOM 40
 
 /* --- Freezes ---------------------------------------------------------------------------------- */
 
@@ -164,121 +157,24 @@ static struct global_board *only_complete(struct global_board *board)
     return NULL;
 }
 
-static void drop(struct cluster *cluster, uint32_t hunt)
-{
-    struct frozen_hunt *frozen = cluster->frozen.hunts[hunt];
-    if (frozen == NULL)
-        return;
-    const uint32_t ranges = cluster_settings(cluster)->ranges;
-    for (uint32_t i = 0; i < ranges; i++) {
-        if (frozen->summaries[i] != NULL)
-            summary_release(frozen->summaries[i]);
-    }
-    global_board_release(frozen->board);
-    free(frozen->summaries);
-    free(frozen);
-    cluster->frozen.hunts[hunt] = NULL;
-}
-
 void frozen_free(struct cluster *cluster)
 {
     for (uint32_t i = 0; i < HUNTS_MAX; i++)
-        drop(cluster, i);
-}
-
-/* Returns NULL if out of memory. */
-static struct frozen_hunt *make(struct cluster *cluster, uint32_t hunt, uint64_t last)
-{
-    struct frozen_hunt *frozen = calloc(1, sizeof *frozen);
-    if (frozen == NULL)
-        return NULL;
-    frozen->last = last;
-    frozen->summaries = calloc(cluster_settings(cluster)->ranges, sizeof(struct summary *));
-    if (frozen->summaries == NULL) {
-        free(frozen);
-        return NULL;
-    }
-    cluster->frozen.hunts[hunt] = frozen;
-    return frozen;
-}
-
-/* Adds a summary, and builds the board once all ranges are present. */
-static void add_summary(struct cluster *cluster, struct frozen_hunt *frozen,
-                        struct summary *summary)
-{
-    const uint32_t ranges = cluster_settings(cluster)->ranges;
-    if (frozen->board != NULL || summary->from > frozen->last || summary->through < frozen->last ||
-        frozen->summaries[summary->range] != NULL)
-        return;
-    frozen->summaries[summary->range] = summary_hold(summary);
-    frozen->count++;
-    if (frozen->count < ranges)
-        return;
-    const struct global_input input = {.from = frozen->last,
-                                       .through = frozen->last,
-                                       .ranges = ranges,
-                                       .summaries = frozen->summaries};
-    const enum status status = global_board_new(&input, &frozen->board);
-    if (status != STATUS_OK)
-        frozen->board = NULL;
-    /* If out of memory, collection starts over. */
-    for (uint32_t i = 0; i < ranges; i++) {
-        summary_release(frozen->summaries[i]);
-        frozen->summaries[i] = NULL;
-    }
-    frozen->count = 0;
-}
-
-void frozen_received(struct cluster *cluster, struct summary *summary)
-{
-    for (uint32_t i = 0; i < HUNTS_MAX; i++) {
-        if (cluster->frozen.hunts[i] != NULL)
-            add_summary(cluster, cluster->frozen.hunts[i], summary);
-    }
-}
-
-/* Adds the local ranges' summaries and requests the others. */
-static void gather(struct cluster *cluster, struct frozen_hunt *frozen)
-{
-    const uint32_t ranges = cluster_settings(cluster)->ranges;
-    const uint32_t looked = frozen->looked++;
-    if (looked > LOOKS_OFTEN && looked % LOOKS_SELDOM != 0)
-        return;
-    for (uint32_t i = 0; i < ranges && frozen->board == NULL; i++) {
-        struct summary *own =
-            cluster_range_readable(cluster, i)
-                ? range_state_frozen(cluster_range_state(cluster, i), frozen->last)
-                : NULL;
-        if (frozen->summaries[i] != NULL)
-            continue;
-        if (own != NULL)
-            add_summary(cluster, frozen, own);
-        else if (cluster_has_capacity(cluster))
-            (void)exchange_pull(cluster, i, frozen->last);
-    }
+        global_board_release(cluster->frozen.pins[i].board);
 }
 
 static void look_at(struct cluster *cluster, const struct hunt *hunt, uint64_t present)
 {
-    struct frozen_hunt *frozen = cluster->frozen.hunts[hunt->number];
+    struct frozen_pin *pin = &cluster->frozen.pins[hunt->number];
     uint64_t last, complete;
-    /* `last` may precede the cluster's first epoch: recovered ranges retain such summaries. */
     const bool wanted = cluster_frozen(cluster, hunt, present, &last) &&
                         merge_complete(cluster->boards.merge, &complete) && complete >= last &&
                         !is_carried(cluster, hunt->number, last);
-    if (frozen != NULL && (!wanted || frozen->last != last)) {
-        drop(cluster, hunt->number);
-        frozen = NULL;
-    }
-    if (!wanted || (frozen != NULL && frozen->board != NULL))
+    if (wanted && pin->board != NULL && pin->last == last)
         return;
-    if (frozen == NULL)
-        frozen = make(cluster, hunt->number, last);
-    if (frozen == NULL)
-        return;
-    frozen->board = only_complete(cluster_board(cluster, last));
-    if (frozen->board == NULL && cluster_level(cluster) < LEVEL_FROZEN_FIXED)
-        gather(cluster, frozen);
+    global_board_release(pin->board);
+    *pin = wanted ? (struct frozen_pin){only_complete(cluster_board(cluster, last)), last}
+                  : (struct frozen_pin){};
 }
 
 void frozen_tick(struct cluster *cluster)
@@ -295,9 +191,9 @@ void frozen_tick(struct cluster *cluster)
 /* Returns a new reference to the live board of epoch `last`, for a freeze that no range carries. */
 static struct global_board *last_board(const struct cluster *cluster, uint16_t hunt, uint64_t last)
 {
-    const struct frozen_hunt *frozen = hunt < HUNTS_MAX ? cluster->frozen.hunts[hunt] : NULL;
-    const bool there = frozen != NULL && frozen->board != NULL && frozen->last == last;
-    return there ? global_board_hold(frozen->board) : cluster_board(cluster, last);
+    const struct frozen_pin *pin = hunt < HUNTS_MAX ? &cluster->frozen.pins[hunt] : NULL;
+    const bool pinned = pin != NULL && pin->board != NULL && pin->last == last;
+    return pinned ? global_board_hold(pin->board) : cluster_board(cluster, last);
 }
 
 struct global_board *cluster_frozen_board(const struct cluster *cluster, uint16_t hunt,

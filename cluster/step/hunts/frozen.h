@@ -7,10 +7,9 @@
  * ranges, so a freeze in a newer version counts too once a local replica or any summary has had it.
  * A freeze has begun once this node's clock or any range has passed `frozen_at`.
  *
- * A freeze can outlast board retention and node restarts. From LEVEL_FROZEN_FIXED on, the newest
- * board, complete or partial, has the frozen ones. Below it, each node pins the last public board,
- * or rebuilds it from the summaries that the ranges retain (ranges/range_frozen.h), pulling those
- * of remote ranges. */
+ * A freeze can outlast board retention and node restarts, so the newest board, complete or partial,
+ * has the frozen ones (ranges/range_frozen.h). While no range has the freeze, each node pins the
+ * live board of the last public epoch instead. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_FROZEN_H
 #define CAIRN_CLUSTER_STEP_HUNTS_FROZEN_H
 
@@ -22,17 +21,14 @@
 struct cluster;
 struct range_replica;
 
-struct frozen_hunt {
-    uint64_t last;
-    struct global_board *board; /* of `last`, the last public epoch; NULL: collecting */
-    struct summary **summaries; /* indexed by range */
-    uint32_t count;
-    uint32_t looked; /* collection attempts */
+struct frozen_pin {
+    struct global_board *board; /* NULL: none */
+    uint64_t last;              /* its epoch */
 };
 
 struct frozen {
     uint64_t due_ms;
-    struct frozen_hunt *hunts[HUNTS_MAX]; /* NULL: not frozen */
+    struct frozen_pin pins[HUNTS_MAX];
     /* What the local replicas and the summaries have shown: the newest epoch whose versions they
      * had (0: none), and by hunt, the highest version with `frozen_at`. */
     uint64_t reached;
@@ -51,7 +47,5 @@ void frozen_note_summary(struct cluster *cluster, const struct summary *summary)
  * supplies need one. */
 struct global_board *frozen_complete_board(const struct cluster *cluster, uint16_t hunt,
                                            uint64_t last);
-/* Offers a received summary that includes boards. */
-void frozen_received(struct cluster *cluster, struct summary *summary);
 
 #endif

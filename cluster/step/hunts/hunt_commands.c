@@ -25,38 +25,6 @@ static void delete_cancelled(struct cluster *cluster, uint64_t request_id, const
     rollout_define_then_delete(cluster, request_id, &placeholder);
 }
 
-static bool is_frozen_by(const struct hunt_version *version, uint64_t us)
-{
-    return version != NULL && version->definition->has_frozen_at &&
-           (uint64_t)version->definition->frozen_at_ms <= us / 1000;
-}
-
-/* Below LEVEL_FROZEN_FIXED, extending a hunt also moves a `frozen_at` that has passed, which would
- * reveal the boards. The log may still hold a PAUSE or an ACTIVATE that will be applied first, so
- * the check assumes that it does. */
-static bool would_reveal(const struct cluster *cluster, const struct hunt *hunt,
-                         const struct hunt_command *command)
-{
-    if (command->kind != HUNT_RESUME || !command->extends || hunt == NULL ||
-        cluster_level(cluster) >= LEVEL_FROZEN_FIXED)
-        return false;
-    const uint64_t paused_us =
-        hunt->pause.until_epoch == RECORD_NO_EPOCH ? hunt->pause.since_us : UINT64_MAX;
-    return is_frozen_by(hunt_newest_active(hunt), paused_us) ||
-           is_frozen_by(hunt_undecided(hunt), paused_us);
-}
-
-static uint32_t level_needed(enum hunt_command_kind kind)
-{
-    if (kind == HUNT_RERUN)
-        return LEVEL_RERUN;
-    if (kind == HUNT_END_DESKS)
-        return LEVEL_DESK_ENDS;
-    if (kind == HUNT_SET_ORGANISER || kind == HUNT_REVOKE_ORGANISER)
-        return LEVEL_ORGANISERS;
-    return kind == HUNT_PUT_FILE || kind == HUNT_DELETE_FILE ? LEVEL_FILES : LEVEL_HUNT_COMMANDS;
-}
-
 static const uint8_t *encode_file(struct cluster *cluster, const struct hunt_command *command,
                                   size_t *ret_bytes)
 {
@@ -69,15 +37,13 @@ static const uint8_t *encode_file(struct cluster *cluster, const struct hunt_com
     return body;
 }
 
-static const uint8_t *encode_organiser(struct cluster *cluster, struct organiser organiser,
+static const uint8_t *encode_organiser(struct cluster *cluster, const struct organiser *organiser,
                                        size_t *ret_bytes)
 {
     struct writer writer;
     uint8_t *body = arena_alloc(&cluster->arena, ORGANISER_BYTES_MAX);
     writer_init(&writer, body, ORGANISER_BYTES_MAX);
-    if (cluster_level(cluster) < LEVEL_PHOTOS)
-        organiser.photos_mib = 0;
-    organiser_encode(&organiser, &writer);
+    organiser_encode(organiser, &writer);
     *ret_bytes = writer.used;
     return body;
 }
@@ -173,7 +139,7 @@ static void propose_command(struct cluster *cluster, const struct hunt *hunt,
         break;
     case HUNT_SET_ORGANISER:
         record.kind = RECORD_ORGANISER;
-        record.body = encode_organiser(cluster, command->organiser, &record.body_bytes);
+        record.body = encode_organiser(cluster, &command->organiser, &record.body_bytes);
         break;
     case HUNT_REVOKE_ORGANISER:
         record.kind = RECORD_ORGANISER;
@@ -197,11 +163,6 @@ static void propose_command(struct cluster *cluster, const struct hunt *hunt,
 void hunt_commands_handle(struct cluster *cluster, const struct hunt_command *command)
 {
     const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
-    if (cluster_level(cluster) < level_needed(command->kind) ||
-        would_reveal(cluster, hunt, command)) {
-        rollout_refuse(cluster, command->request_id, STATUS_UNSUPPORTED);
-        return;
-    }
     if ((command->kind == HUNT_RESUME || command->kind == HUNT_DELETE ||
          command->kind == HUNT_RERUN) &&
         !rollout_admit_version(cluster, command->request_id, true))
@@ -213,15 +174,12 @@ void hunt_commands_handle(struct cluster *cluster, const struct hunt_command *co
     propose_command(cluster, hunt, command);
 }
 
-/* A number can be reused once all ranges have purged the hunt, and no retained board includes it.
- * Below LEVEL_VERSIONS a range purges it when it has settled past the deletion. */
+/* A number can be reused once all ranges have purged the hunt, and no retained board has it. */
 static bool may_free(const struct cluster *cluster, const struct hunt *hunt, uint64_t settled)
 {
     uint64_t purged;
-    if (hunt->ended_from == 0 || hunt->freed || settled < hunt->ended_from + BOARDS_KEPT)
-        return false;
-    return cluster_level(cluster) < LEVEL_VERSIONS ||
-           (deciding_purged(cluster, hunt, &purged) && settled - BOARDS_KEPT >= purged);
+    return hunt->ended_from != 0 && !hunt->freed && settled >= hunt->ended_from + BOARDS_KEPT &&
+           deciding_purged(cluster, hunt, &purged) && settled - BOARDS_KEPT >= purged;
 }
 
 void hunt_commands_tick(struct cluster *cluster)

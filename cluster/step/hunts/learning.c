@@ -42,23 +42,18 @@ struct learning_turn {
 };
 
 /* Returns false if out of memory. */
-static bool encode(const struct cluster *cluster, struct learning_turn *turn,
-                   const struct hunt_version *version)
+static bool encode(struct learning_turn *turn, const struct hunt_version *version)
 {
     struct record *record = &turn->record;
     if (turn->body != NULL && record->version == version->version)
         return true;
     free(turn->body);
-    *record = (struct record){.hunt = turn->hunt->number, .version = version->version};
-    if (cluster_level(cluster) >= LEVEL_VERSIONS) {
-        record->kind = RECORD_VERSION;
-        record->epoch = version->active_from_epoch;
-        turn->body = version_body_encode_whole(record, version->resumed, version->definition,
-                                               turn->hunt->first_epochs);
-    } else {
-        record->kind = RECORD_LEARN;
-        record->body = turn->body = definition_encoded(version->definition, &record->body_bytes);
-    }
+    *record = (struct record){.kind = RECORD_VERSION,
+                              .hunt = turn->hunt->number,
+                              .version = version->version,
+                              .epoch = version->active_from_epoch};
+    turn->body = version_body_encode_whole(record, version->resumed, version->definition,
+                                           turn->hunt->first_epochs);
     return turn->body != NULL;
 }
 
@@ -76,9 +71,6 @@ static bool propose(struct cluster *cluster, struct range_replica *local,
         return false;
     learning->bytes = record->body_bytes;
     learning->proposed_ms = cluster_now_ms(cluster);
-    learning->promise = record->kind == RECORD_LEARN
-                            ? epoch_of(record->stamp, cluster_settings(cluster)->epoch_ms)
-                            : PROMISE_NONE;
     following_proposed(local, turn->hunt->number, version);
     turn->window -= record->body_bytes < turn->window ? record->body_bytes : turn->window;
     return true;
@@ -88,11 +80,9 @@ static bool propose(struct cluster *cluster, struct range_replica *local,
 static bool serve_range(struct cluster *cluster, struct range_replica *local,
                         struct learning_turn *turn)
 {
-    const struct hunt_version *version = cluster_level(cluster) >= LEVEL_VERSIONS
-                                             ? following_whole(cluster, local, turn->hunt)
-                                             : promises_to_learn(cluster, local, turn->hunt);
+    const struct hunt_version *version = following_whole(cluster, local, turn->hunt);
     return version == NULL || (turn->window > 0 && local->logged.learning.index == 0 &&
-                               cluster_has_capacity(cluster) && encode(cluster, turn, version) &&
+                               cluster_has_capacity(cluster) && encode(turn, version) &&
                                propose(cluster, local, turn, version));
 }
 
@@ -131,15 +121,11 @@ static size_t serve_hunt(struct cluster *cluster, const struct hunt *hunt, size_
 void learning_tick(struct cluster *cluster)
 {
     struct learning *learning = &cluster->learning;
-    const bool promises = cluster_level(cluster) < LEVEL_VERSIONS;
-    if (promises)
-        learning->wanted = promises_undecided(cluster);
     /* Small rollouts are prompt on any disk, so the next one must not inherit the window. */
     if (learning->wanted == 0)
         learning->growth = 0;
     size_t window = learning->wanted != 0 ? window_left(cluster) : 0;
-    /* A promise blocks its range until the decision, so finish one version before the next. */
-    const uint32_t first = promises ? 0 : learning->turn;
+    const uint32_t first = learning->turn;
     for (uint32_t i = 0; i < HUNTS_MAX && window > 0; i++) {
         const uint32_t number = (first + i) % HUNTS_MAX;
         if ((learning->wanted >> number & 1) == 0)

@@ -1,5 +1,5 @@
-/* cluster/step/hunts/learning.h -- Pacing of the records that carry a whole definition to the
- * ranges (rollout.h): VERSION, or LEARN below LEVEL_VERSIONS.
+/* cluster/step/hunts/learning.h -- Pacing of the VERSION records that carry a whole definition to
+ * the ranges (rollout.h).
  *
  * Every range logs the whole definition unless an amendment will do, which for a large hunt and
  * many ranges is hundreds of megabytes. So the ranges that a node leads share a window of bytes
@@ -41,7 +41,6 @@ struct range_learning {
     uint64_t index; /* of that record, or 0 */
     size_t bytes;   /* its size */
     uint64_t proposed_ms;
-    uint64_t promise;             /* LEARN: the epoch of its stamp; VERSION: PROMISE_NONE */
     uint32_t versions[HUNTS_MAX]; /* the newest proposed per hunt, amendments included */
 };
 

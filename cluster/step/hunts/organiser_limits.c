@@ -49,17 +49,14 @@ static bool adds_version(const struct record *record)
 
 /* Returns the bytes that the record's file or whole definition adds to the logs of the system group
  * and of this many ranges, or 0. */
-static uint64_t logged_bytes(const struct cluster *cluster, const struct hunt *hunt,
-                             const struct record *record, uint64_t ranges)
+static uint64_t logged_bytes(const struct hunt *hunt, const struct record *record, uint64_t ranges)
 {
     const struct hunt_version *newest = hunt_newest_active(hunt);
     if (record->kind == RECORD_FILE)
         return record->body_bytes;
     if (record->kind == RECORD_DEFINE)
         return record->body_bytes * (ranges + 1);
-    const bool copies = record->kind == RECORD_RERUN ||
-                        (record->kind == RECORD_RESUME && cluster_level(cluster) < LEVEL_VERSIONS);
-    return copies && newest != NULL && newest->definition != NULL
+    return record->kind == RECORD_RERUN && newest != NULL && newest->definition != NULL
                ? definition_bytes(newest->definition) * ranges
                : 0;
 }
@@ -86,35 +83,6 @@ static bool would_conflict(const struct hunt *hunt, const struct record *record)
     if (record->kind == RECORD_PAUSE)
         return resuming;
     return adds_version(record) && !(record->kind == RECORD_RESUME && resuming);
-}
-
-static uint32_t waiting_versions(const struct hunt *hunt, uint64_t epoch)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < hunt->version_count; i++) {
-        const struct hunt_version *version = &hunt->versions[i];
-        count += version->state == VERSION_DEFINED ||
-                 (version->state == VERSION_ACTIVE && version->active_from_epoch > epoch);
-    }
-    return count;
-}
-
-/* Below LEVEL_VERSIONS, no version replaces another in a range's table of waiting ones. Returns the
- * time until the next epoch makes room, or 0 if the hunt may add one now. */
-static uint64_t version_wait_us(const struct cluster *cluster, const struct hunt *hunt)
-{
-    const uint64_t epoch_us = UINT64_C(1000) * cluster_settings(cluster)->epoch_ms;
-    const uint64_t epoch = cluster->now.physical_us / epoch_us;
-    uint32_t all = 0;
-    for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
-        const struct hunt *other = system_state_hunt(cluster->system, i);
-        if (other->organiser.players_max != 0)
-            all += waiting_versions(other, epoch);
-    }
-    return organiser_share_admits(waiting_versions(hunt, epoch), ORGANISER_VERSIONS_MAX, all,
-                                  (uint32_t)HUNT_VERSIONS_SCHEDULED_MAX * HUNTS_MAX)
-               ? 0
-               : epoch_us - cluster->now.physical_us % epoch_us;
 }
 
 static bool exceeds_files(const struct cluster *cluster, const struct hunt *hunt,
@@ -164,7 +132,7 @@ static bool charge_balances(struct cluster *cluster, const struct hunt *hunt,
         caps_or(caps->organiser_bytes, ORGANISER_BYTES_BURST(cluster_settings(cluster)->ranges)),
         ORGANISER_BYTES_PER_S};
     const uint64_t now_us = 1000 * cluster_now_ms(cluster);
-    const uint64_t cost = logged_bytes(cluster, hunt, record, cluster_settings(cluster)->ranges);
+    const uint64_t cost = logged_bytes(hunt, record, cluster_settings(cluster)->ranges);
     struct organiser_account *account = account_of(cluster, hunt);
     note_wait(refusal, ORGANISER_LIMIT_CHANGES,
               rate_wait_us(&changes, account->changes_full_us, now_us));
@@ -174,8 +142,6 @@ static bool charge_balances(struct cluster *cluster, const struct hunt *hunt,
         note_wait(refusal, ORGANISER_LIMIT_BYTES,
                   rate_wait_us(&pace, account->pace_full_us, now_us));
     }
-    if (adds_version(record) && cluster_level(cluster) < LEVEL_VERSIONS)
-        note_wait(refusal, ORGANISER_LIMIT_VERSIONS, version_wait_us(cluster, hunt));
     if (refusal->defined.limit != ORGANISER_LIMIT_NONE) {
         account->throttled++;
         return false;
@@ -183,8 +149,7 @@ static bool charge_balances(struct cluster *cluster, const struct hunt *hunt,
     rate_charge(&changes, &account->changes_full_us, 1, now_us);
     rate_charge(&bytes, &account->bytes_full_us, cost, now_us);
     if (cost > 0)
-        charge_pace(cluster, account, logged_bytes(cluster, hunt, record, ranges_per_node(cluster)),
-                    now_us);
+        charge_pace(cluster, account, logged_bytes(hunt, record, ranges_per_node(cluster)), now_us);
     return true;
 }
 

@@ -156,8 +156,7 @@ bool rollout_admit_version(struct cluster *cluster, uint64_t request_id, bool al
     what.defined.status = STATUS_NOT_FOUND;
     if (admit(cluster, (struct system_caller){.request_id = request_id}) == NULL)
         return false;
-    if ((allow_missing && cluster_level(cluster) >= LEVEL_VERSIONS) ||
-        !list_missing(cluster, &request, is_lost, &what))
+    if (allow_missing || !list_missing(cluster, &request, is_lost, &what))
         return true;
     reply_defined(cluster, &request, &what);
     return false;
@@ -185,8 +184,7 @@ static bool propose_amendment(struct cluster *cluster, struct system_caller call
                               const struct hunt *hunt, const struct definition *definition)
 {
     const struct hunt_version *base = hunt != NULL ? hunt_newest_active(hunt) : NULL;
-    if (cluster_level(cluster) < LEVEL_VERSIONS || base == NULL ||
-        !amendment_suffices(base->definition, definition))
+    if (base == NULL || !amendment_suffices(base->definition, definition))
         return false;
     const struct amendment amendment = amendment_of(definition, base->version);
     uint8_t body[AMENDMENT_BYTES];
@@ -303,31 +301,14 @@ static void propose_deletions(struct cluster *cluster)
     }
 }
 
-static bool has_not_promised(const struct cluster *cluster, const struct system_request *request,
-                             uint32_t range)
+static void version_activated(struct system_request *request, const struct hunt_version *version)
 {
-    return promises_lacks(cluster, request->hunt, range);
+    request->activated = true;
+    request->active_from = version->active_from_epoch;
+    request->delete_due = request->deletes;
 }
 
-/* Continues a request whose version has been activated or cancelled. */
-static void version_decided(struct cluster *cluster, struct system_request *request,
-                            const struct hunt_version *version)
-{
-    struct effect what = {0};
-    what.defined.active_from_epoch = request->active_from = version->active_from_epoch;
-    request->activated = version->state == VERSION_ACTIVE;
-    if (!request->activated) {
-        what.defined.status = STATUS_NOT_FOUND;
-        (void)list_missing(cluster, request, has_not_promised, &what);
-        reply_defined(cluster, request, &what);
-    } else if (request->deletes) {
-        request->delete_due = true;
-    } else if (hunt_version_confirmed(version)) {
-        reply_defined(cluster, request, &what);
-    }
-}
-
-static void note_decisions(struct cluster *cluster)
+static void note_activations(struct cluster *cluster)
 {
     for (uint32_t i = 0; i < SYSTEM_REQUESTS_MAX; i++) {
         struct system_request *request = &cluster->rollout.system_request[i];
@@ -336,8 +317,8 @@ static void note_decisions(struct cluster *cluster)
             continue;
         const struct hunt_version *version =
             hunt_version(system_state_hunt(cluster->system, request->hunt), request->version);
-        if (version != NULL && version->state != VERSION_DEFINED)
-            version_decided(cluster, request, version);
+        if (version != NULL && version->state == VERSION_ACTIVE)
+            version_activated(request, version);
     }
 }
 
@@ -388,9 +369,8 @@ void rollout_applied(struct cluster *cluster, uint64_t index, uint64_t term,
                      const struct system_change *change)
 {
     answer_applied(cluster, index, term, change);
-    if (change->kind == RECORD_ACTIVATE || change->kind == RECORD_CANCEL ||
-        change->kind == RECORD_RERUN || change->kind == RECORD_LEVEL)
-        note_decisions(cluster);
+    if (change->kind == RECORD_ACTIVATE || change->kind == RECORD_RERUN)
+        note_activations(cluster);
 }
 
 /* Fails the pending requests once leadership is lost. A proposed record may still commit. Compare
@@ -468,7 +448,6 @@ bool rollout_finished(const struct cluster *cluster)
 
 void rollout_tick(struct cluster *cluster)
 {
-    promises_check_term(cluster);
     deciding_check_term(cluster);
     drop_defining(cluster);
     if (cluster_settings(cluster) == NULL || !system_leads(cluster))
@@ -476,10 +455,7 @@ void rollout_tick(struct cluster *cluster)
     propose_deletions(cluster);
     hunt_commands_tick(cluster);
     pausing_tick_system(cluster);
-    if (cluster_level(cluster) >= LEVEL_VERSIONS)
-        deciding_tick(cluster);
-    else
-        promises_tick(cluster);
+    deciding_tick(cluster);
     reply_waiting(cluster);
 }
 
@@ -490,10 +466,7 @@ void rollout_received(struct cluster *cluster, const struct learned_message *mes
     if (settings == NULL || message->range >= settings->ranges || hunt == NULL ||
         !system_leads(cluster))
         return;
-    if (cluster_level(cluster) >= LEVEL_VERSIONS)
-        deciding_received(cluster, hunt, message);
-    else
-        promises_received(cluster, hunt, message);
+    deciding_received(cluster, hunt, message);
 }
 
 void rollout_report(struct cluster *cluster, const struct learned_message *report)
@@ -505,6 +478,5 @@ void rollout_report(struct cluster *cluster, const struct learned_message *repor
 
 void rollout_free(struct cluster *cluster)
 {
-    promises_free(cluster);
     deciding_free(cluster);
 }

@@ -3,8 +3,8 @@
  * The system group decides first, and the ranges follow, so that nothing waits for a silent range:
  *
  *   1. DEFINE, AMEND, RESUME or DELETE in the system log numbers the version, which is undecided.
- *   2. The system group's leader proposes ACTIVATE with a first epoch that leaves the ranges time
- * to hear of it (deciding.h).
+ *   2. The system group's leader proposes ACTIVATE with a first epoch that leaves the ranges
+ *      time to hear of it (deciding.h).
  *   3. Each range's leader proposes VERSION, and acknowledges it once it is applied (following.h).
  *   4. With all acknowledgements, the system group's leader proposes CONFIRM.
  *
@@ -13,9 +13,8 @@
  * No range uses the version before its epoch. A range whose leader has not heard of it judges by
  * the earlier version until it does, so ranges may differ within an epoch. A node's system state
  * may be old, so results never rest on it: ledgers announce the supplies (ranges/range_supplies.h),
- * and summaries list the hunts that have ended (ranges/range_closing.h). Only deletions, and
- * `final` below LEVEL_ENDED_LISTS, wait for CONFIRM. Below LEVEL_VERSIONS a rollout is a two-phase
- * commit instead (promises.h).
+ * and summaries list the hunts that have ended (ranges/range_closing.h). Only deletions wait for
+ * CONFIRM.
  *
  * The module also holds the other requests that wait for a system record, such as a pause or a
  * drain. Each gets one EFFECT_DEFINED with its `request_id`, the caller's id for the request. */
@@ -93,7 +92,7 @@ void rollout_repeat(struct cluster *cluster, struct system_caller caller, enum r
 bool rollout_changes(const struct cluster *cluster, const struct hunt *hunt);
 
 /* Returns true if a new version may be proposed. Otherwise it has replied: with STATUS_NOT_FOUND if
- * a range is lost and the request, or the cluster's level, needs them all. */
+ * a range is lost and the request needs them all. */
 bool rollout_admit_version(struct cluster *cluster, uint64_t request_id, bool allow_missing);
 
 /* Returns true if a RERUN of the hunt is proposed and not yet applied. `hunt` may be NULL. */

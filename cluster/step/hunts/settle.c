@@ -296,25 +296,6 @@ static bool choose_run(const struct cluster *cluster, const struct range_replica
            through < range_state_open_epoch(local->state);
 }
 
-/* A settlement can show that the cluster has risen: to LEVEL_SUPPLY_TABLES if it has a table, and
- * to LEVEL_VERSIONS if it names a treasure which the range lacks. The range would lose the table or
- * the treasure's totals if it applied that at its old level, so the settlement waits. */
-static bool must_rise_first(const struct cluster *cluster, const struct range_replica *local,
-                            const struct settlement *settlement)
-{
-    const uint32_t own = range_state_level(local->state);
-    const uint32_t level = cluster_level(cluster) > own ? cluster_level(cluster) : own;
-    if (level < LEVEL_SUPPLY_TABLES && settlement->table_count > 0)
-        return true;
-    for (uint32_t i = 0; level < LEVEL_VERSIONS && i < settlement->awarded_count; i++) {
-        const struct engine_awarded *awarded = &settlement->awarded[i];
-        if (engine_treasure_id(range_state_engine(local->state), awarded->hunt,
-                               awarded->treasure) == NULL)
-            return true;
-    }
-    return false;
-}
-
 void settle_tick_range(struct cluster *cluster, struct range_replica *local)
 {
     struct settle_run *run = &local->logged.settle_run;
@@ -327,7 +308,7 @@ void settle_tick_range(struct cluster *cluster, struct range_replica *local)
                            decided))
         return;
     struct settlement *settlement = settlement_for(cluster, local, through);
-    if (settlement == NULL || must_rise_first(cluster, local, settlement) ||
+    if (settlement == NULL ||
         (!half_logged(local) && !purge_admit_settlement(cluster, local, through)))
         return;
     settlement_identify(settlement, local->replica.number, range_state_engine(local->state));

@@ -1,4 +1,4 @@
-#include "cluster/ranges/range_promises.h"
+#include "cluster/legacy/range_promises.h"
 
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/definition_share.h"
@@ -92,6 +92,19 @@ enum status range_promises_resolve(struct range_state *state, const struct recor
     }
     applied->ignored = true;
     return STATUS_OK;
+}
+
+struct record range_promises_resolution(const struct hunt *hunt,
+                                        const struct range_learned *learned)
+{
+    const struct hunt_version *version = hunt != NULL ? hunt_version(hunt, learned->version) : NULL;
+    const bool active = version != NULL && version->state == VERSION_ACTIVE;
+    return (struct record){
+        .kind = RECORD_RESOLVE,
+        .hunt = learned->hunt,
+        .version = learned->version,
+        .epoch = active ? version->active_from_epoch : RECORD_NO_EPOCH,
+    };
 }
 
 bool range_state_unresolved(const struct range_state *state, uint32_t at,
