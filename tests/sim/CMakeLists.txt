@@ -82,8 +82,8 @@ cairn_sim_tests(cluster/step regions stalls LINKS cairn_node)
 cairn_sim_tests(cluster/step/requests effect_once forward holders hunt_shares join_control join_limit lost_range
     organiser_limits player_commands tokens)
 cairn_sim_tests(cluster/step/reads queries queries_lists queries_moves queries_photos read_index restarted)
-cairn_sim_tests(cluster/step/hunts backlog deleting exchange files following frozen large_hunt organisers pausing rerun
-    results rollout settle_faults settle_stories summary_deltas)
+cairn_sim_tests(cluster/step/hunts backlog deleting exchange files following frozen large_hunt old_data organisers
+    pausing rerun results rollout settle_faults settle_stories summary_deltas)
 cairn_sim_tests(cluster/step/hunts capacity LINKS cairn_node)
 cairn_sim_tests(cluster/step/nodes churn directories discovery grow leftovers level membership migration
     readiness rejoin restarts system_changes time_jump traffic detours)

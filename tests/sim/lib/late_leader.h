@@ -93,30 +93,14 @@ static inline void let_the_leader_hear(void)
     sim_run(sim, 200);
 }
 
-/* `level` is the highest that the nodes support; 0: the newest. */
-static inline void begin_at(uint32_t level, struct definition *hunt)
+static inline void begin_with(struct definition *hunt)
 {
     memset(&play, 0, sizeof play);
     sim_init_empty(sim, 3, RANGES, EPOCH_MS);
     sim->spread_after_ms = 100;
-    for (uint32_t node = 0; node < 3; node++)
-        sim->nodes[node].knows = level;
     sim_found(sim, 3);
     play_begin(&play, hunt);
     sim_run(sim, 3 * EPOCH_MS);
-}
-
-/* Restarts the nodes with the newest program. The level rises some seconds later. */
-static inline void upgrade(void)
-{
-    sim->level_wait_ms = 5000;
-    for (uint32_t node = 0; node < 3; node++) {
-        sim->nodes[node].knows = 0;
-        sim_restart(sim, node);
-    }
-    sim_settle(sim);
-    sim_run(sim, 2000);
-    assert_true(cluster_level(core(0)) < LEVEL_NEWEST);
 }
 
 #endif

@@ -1,6 +1,7 @@
 /* tests/sim/cluster/recovery/test_recover.c -- Recovery: a quorum is permanently lost, and a new
  * cluster is built from the surviving disks. */
 #include "tests/lib/test.h"
+#include "tests/sim/lib/old_logs.h"
 #include "tests/sim/lib/recover_disks.h"
 #include "tests/sim/lib/scenario.h"
 
@@ -343,7 +344,6 @@ TEST(hunts_are_recovered_from_the_ranges_if_the_system_group_is_lost)
     play_fini(&play);
 }
 
-/* Nothing is written that a level 1 node does not support, so such a node can run the result. */
 /* The pause is recovered from whichever survives: the system group or the ranges. */
 TEST(a_paused_hunt_is_paused_in_the_new_cluster)
 {
@@ -363,27 +363,46 @@ TEST(a_paused_hunt_is_paused_in_the_new_cluster)
     play_fini(&play);
 }
 
-TEST(a_level_1_cluster_is_recovered_at_level_1)
+/* One range has promised a version that the others have resolved. */
+TEST(a_level_1_cluster_is_recovered_at_level_1_and_then_migrates)
 {
-    sim_init_old(sim, NODES, RANGES, EPOCH_MS);
-    play_begin(&play, play_hunt(SUPPLY));
-    play_claim_everywhere(&play, 0, 4, PLAY_RARE);
-    play_claim_everywhere(&play, 4, 4, PLAY_OWN);
-    sim_run(sim, 70);
-    lose(3);
-    recover_and_start();
-    assert_int_equal(1, sim->nodes[FIRST].disk.level);
-    assert_int_equal(1, cluster_level(core(FIRST)));
-    settle_here();
-    assert_int_equal(SUPPLY, assert_awards_are_sound(PLAY_RARE, SUPPLY));
-
-    sim->level_wait_ms = 2000;
-    sim->nodes[FIRST].knows = 0;
+    sim_init_empty(sim, NODES, RANGES, EPOCH_MS);
+    old_found(LEVEL_FIRST, NODES);
+    old_create(play_hunt(SUPPLY));
+    for (uint32_t i = 0; i < 2 * RANGES; i++)
+        (void)old_claim(i % RANGES, i, PLAY_RARE);
+    old_define(play_hunt(SUPPLY));
+    old_roll_out(OLD_ALL - 1);
+    assert_int_equal(RECOVERY_POSSIBLE, recover());
+    assert_int_equal(LEVEL_FIRST, sim->nodes[FIRST].disk.level);
     sim_restart(sim, FIRST);
     sim_settle(sim);
-    SIM_AWAIT(sim, cluster_level(core(FIRST)) >= LEVEL_NEWEST, 10000);
-    assert_int_equal(OUTCOME_FOUND, play_now(&play, 0, 40, PLAY_OWN).outcome);
+    play_settle(&play, sim_epoch(sim) + 1);
+    for (uint32_t i = 0; i < play.sent_count; i++)
+        assert_int_equal(i < SUPPLY ? OUTCOME_WON : OUTCOME_LOST,
+                         play_receipt(&play, &play.sent[i]).outcome);
+    assert_int_equal(2, play_now(&play, 0, 40, PLAY_OWN).definition_version);
     assert_int_equal(0, sim->error_count);
+    play_fini(&play);
+}
+
+/* The first range's surviving log ends before its promise. */
+TEST(an_old_range_learns_the_versions_that_it_has_missed)
+{
+    sim_init_empty(sim, NODES, RANGES, EPOCH_MS);
+    old_found(LEVEL_VERSIONS - 1, NODES);
+    old_create(play_hunt(1));
+    old_define(play_hunt(2));
+    old_learn(OLD_ALL - 1);
+    old_decide(RECORD_ACTIVATE, sim_epoch(sim) + 1);
+    old_follow(OLD_ALL - 1);
+    old_close(OLD_ALL);
+    recover_and_start();
+    play_settle(&play, sim_epoch(sim) + 1);
+    assert_int_equal(2, play_now(&play, 0, 0, PLAY_OWN).definition_version);
+    assert_int_equal(0, play_count_records(&play, FIRST, 0,
+                                           disk_find(&sim->nodes[FIRST].disk, 0)->compacted + 1,
+                                           RECORD_VERSION));
     play_fini(&play);
 }
 

@@ -2,6 +2,7 @@
  * stays deleted if any survivor knows of its deletion, and a frozen board is unchanged. */
 #include "cluster/values/record.h"
 #include "tests/lib/test.h"
+#include "tests/sim/lib/old_logs.h"
 #include "tests/sim/lib/recover_disks.h"
 #include "tests/sim/lib/scenario.h"
 
@@ -37,9 +38,9 @@ static void lose_all(void)
         sim_off(sim, node);
 }
 
-static void begin_at(uint32_t level)
+static void begin(void)
 {
-    sim_init_at(sim, level, 3, RANGES, EPOCH_MS);
+    sim_init(sim, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(2));
     play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
     sim_run(sim, 50);
@@ -57,7 +58,7 @@ static uint32_t players_left(void)
 /* Only ranges have heard of it. */
 TEST(a_pending_deletion_completes)
 {
-    begin_at(0);
+    begin();
     const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
     (void)delete_hunt();
     sim_run(sim, 50);
@@ -94,7 +95,7 @@ static void order_deletion(void)
 
 TEST(a_deletion_known_only_to_the_system_group_completes)
 {
-    begin_at(0);
+    begin();
     recover_with_late_ranges(order_deletion);
     assert_null(system_state_find_hunt(system_left(), "harbour"));
     assert_int_equal(players_left(), 0);
@@ -108,7 +109,7 @@ static void raise_supply(void)
 
 TEST(a_version_known_only_to_the_system_group_reaches_every_range)
 {
-    begin_at(0);
+    begin();
     recover_with_late_ranges(raise_supply);
     for (uint32_t range = 0; range < RANGES; range++) {
         uint32_t version;
@@ -137,7 +138,7 @@ static void add_a_decaying_treasure(void)
 /* The survivor's log of the group `stale` ends before the treasure was added, as range 0's does. */
 static void assert_equal_decay_after_recovery(uint32_t stale)
 {
-    begin_at(0);
+    begin();
     const uint64_t range_end = play_log_end(&play, LEFT, 0), end = play_log_end(&play, LEFT, stale);
     add_a_decaying_treasure();
     lose_all();
@@ -164,7 +165,7 @@ TEST(treasures_decay_equally_after_the_recovery_of_a_system_group_that_missed_ve
 /* The ledgers that announced the supply have long been dropped. */
 TEST(pending_claims_are_settled_by_the_supply_table_and_the_new_cluster_announces_it_again)
 {
-    begin_at(0);
+    begin();
     sim_run(sim, (BOARDS_KEPT + 2) * EPOCH_MS);
     assert_int_equal(OUTCOME_PENDING, play_now(&play, 0, 0, PLAY_RARE).outcome);
     lose_all();
@@ -178,31 +179,17 @@ TEST(pending_claims_are_settled_by_the_supply_table_and_the_new_cluster_announce
     play_fini(&play);
 }
 
-/* Returns the index of the RESOLVE for this epoch in the survivor's log of a range. */
-static uint64_t resolve_index(uint32_t range, uint64_t epoch)
-{
-    const struct disk_group *group = disk_find(&sim->nodes[LEFT].disk, range);
-    for (uint64_t index = group->count;; index--) {
-        assert_true(index > group->compacted);
-        const struct log_entry *entry = &group->entries[index - 1];
-        struct record record;
-        if (entry->type == ENTRY_COMMAND &&
-            record_decode(&record, entry->data, entry->bytes) == STATUS_OK &&
-            record.kind == RECORD_RESOLVE && record.epoch == epoch)
-            return index;
-    }
-}
-
 /* The ranges have learned the deletion, but only the lost logs say whether it was cancelled. */
 TEST(an_undecided_deletion_is_cancelled)
 {
-    begin_at(SIM_TWO_PHASE);
+    sim_init_empty(sim, 3, RANGES, EPOCH_MS);
+    old_found(LEVEL_VERSIONS - 1, 3);
+    old_create(play_hunt(2));
+    for (uint32_t i = 0; i < PLAYERS * RANGES; i++)
+        (void)old_claim(i % RANGES, i, PLAY_OWN);
     const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
-    const uint64_t from = delete_hunt();
-    play_run_to_epoch(&play, from);
-    lose_all();
-    for (uint32_t range = 0; range < RANGES; range++)
-        cut_log(range, resolve_index(range, from));
+    old_log(GROUP_SYSTEM, (struct record){.kind = RECORD_DELETE, .hunt = PLAY_HUNT});
+    old_learn(OLD_ALL);
     cut_log(GROUP_SYSTEM, end + 1);
     recover_alone(LEFT, 1, 77);
     sim_run(sim, 3 * EPOCH_MS);
@@ -218,7 +205,7 @@ TEST(an_undecided_deletion_is_cancelled)
 /* A range that missed the deletion still runs the hunt, and no other group knows its versions. */
 TEST(a_purged_hunt_does_not_reappear)
 {
-    begin_at(0);
+    begin();
     const uint64_t end = play_log_end(&play, LEFT, 1);
     (void)delete_hunt();
     SIM_AWAIT(sim, system_state_hunt(system_left(), PLAY_HUNT)->freed,
@@ -250,7 +237,7 @@ static bool all_have_ended(void)
 /* The system group has lost the delete command, and the ranges have not purged the hunt yet. */
 TEST(a_hunt_deleted_only_in_the_ranges_stays_deleted)
 {
-    begin_at(0);
+    begin();
     const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
     play_run_to_epoch(&play, delete_hunt());
     SIM_AWAIT(sim, all_have_ended(), EPOCH_MS);

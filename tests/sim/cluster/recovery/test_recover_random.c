@@ -326,16 +326,13 @@ static void check_winners(struct history *history, const struct recovery *recove
     history_exercise(history, hunt);
 }
 
-/* Below LEVEL_FROZEN_FIXED, an empty or stale range may lack its part of a frozen board, which is
- * then unavailable. */
-static void check_freezes(struct history *history, const struct recovery *recovery)
+static void check_freezes(struct history *history)
 {
     uint32_t expected = history->frozen_boards;
     for (uint32_t id = 0; id < HISTORY_HUNTS; id++)
         expected += history->now.hunts[id].frozen_at_ms != 0;
     history_check_frozen(history);
-    HISTORY_EXPECT(history, history->frozen_boards == expected ||
-                                recovery_level(recovery) < LEVEL_FROZEN_FIXED);
+    HISTORY_EXPECT(history, history->frozen_boards == expected);
 }
 
 static void survive_disaster(struct history *history)
@@ -354,11 +351,10 @@ static void survive_disaster(struct history *history)
         if (history->now.hunts[id].serial == 0)
             continue;
         check_winners(history, recovery, &history->now.hunts[id]);
-        if (recovery_level(recovery) >= LEVEL_VERSIONS)
-            history_check_decay(history, &history->now.hunts[id]);
+        history_check_decay(history, &history->now.hunts[id]);
         history_check_pauses(history, &history->now.hunts[id]);
     }
-    check_freezes(history, recovery);
+    check_freezes(history);
     recovery_free(recovery);
     history->step++; /* the claims of these checks are on every later disk */
     history_grow(history, disaster.survivors[0].node);

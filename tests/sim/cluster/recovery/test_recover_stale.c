@@ -1,6 +1,7 @@
 /* tests/sim/cluster/recovery/test_recover_stale.c -- Recoveries in which some groups are older than
  * others, or lost. test_recover_random.c combines these cases at random. */
 #include "tests/lib/test.h"
+#include "tests/sim/lib/old_logs.h"
 #include "tests/sim/lib/recover_disks.h"
 #include "tests/sim/lib/scenario.h"
 
@@ -418,22 +419,14 @@ TEST(a_lost_system_group_is_replicated_again)
     assert_everywhere(OUTCOME_FOUND);
 }
 
-static void raise_level(void)
-{
-    for (uint32_t node = 0; node < sim->count; node++)
-        sim->nodes[node].knows = 0;
-    sim->level_wait_ms = 500;
-    play_power_on(&play);
-    SIM_AWAIT(sim, cluster_level(core(LEFT)) >= LEVEL_NEWEST, 20000);
-}
-
 /* Snapshots of the earlier level cannot represent a pause. */
 TEST(a_stale_system_group_adopts_the_level_of_the_ranges)
 {
-    sim_init_old(sim, NODES, RANGES, EPOCH_MS);
-    play_begin(&play, play_hunt(1));
+    sim_init_empty(sim, NODES, RANGES, EPOCH_MS);
+    old_found(LEVEL_FIRST, NODES);
+    old_create(play_hunt(1));
     note_old_ends();
-    raise_level();
+    play_power_on(&play);
     order(HUNT_PAUSE);
     make_stale(GROUP_SYSTEM);
     recover();
@@ -456,19 +449,18 @@ TEST(a_state_that_a_node_could_not_read_is_rejected)
     recovery_free(recovery);
 }
 
-/* Earlier releases logged `level raise --without` without checking whether a quorum needed those
- * nodes. */
+/* Logs a `level raise --without` that does not check whether a quorum needs those nodes. */
 static void exclude(uint32_t node, const struct left_out *left_out)
 {
     uint8_t body[LEFT_OUT_BYTES_MAX];
     struct writer writer;
     writer_init(&writer, body, sizeof body);
     left_out_encode(left_out, &writer);
-    play_forge(&play, node, &(struct effect){.kind = EFFECT_MARK, .mark = {.level = 5}});
+    play_forge(&play, node, &(struct effect){.kind = EFFECT_MARK, .mark = {.level = LEVEL_NEWEST}});
     play_forge_record(
         &play, node, GROUP_SYSTEM,
         &(struct record){
-            .kind = RECORD_LEVEL, .level = 5, .body = body, .body_bytes = writer.used});
+            .kind = RECORD_LEVEL, .level = LEVEL_NEWEST, .body = body, .body_bytes = writer.used});
 }
 
 static uint32_t ranges_without_leader(void)
@@ -484,7 +476,7 @@ TEST(a_cluster_that_has_excluded_a_quorum_is_recovered)
     sim_init_empty(sim, 4, 4, EPOCH_MS);
     sim->settings.founding_replicas = 3;
     for (uint32_t node = 0; node < 4; node++)
-        sim->nodes[node].knows = 4;
+        sim->nodes[node].knows = LEVEL_SERVED_MIN;
     sim_found(sim, 1);
     grow();
     play_begin(&play, play_hunt(1));

@@ -5,7 +5,7 @@
 
 #include "cluster/base/hlc.h"
 #include "cluster/base/rng.h"
-#include "cluster/ranges/range_state.h"
+#include "cluster/ranges/range_state_internal.h"
 #include "tests/lib/engine_checks.h"
 #include "tests/lib/range_fixture.h"
 #include "tests/lib/test.h"
@@ -520,6 +520,17 @@ TEST(a_version_judges_from_its_epoch_on_and_not_before)
     assert_true(again.replayed);
     assert_int_equal(again.definition_version, 1);
     assert_int_equal(again.points, 10);
+    range_fixture_fini(&lab);
+}
+
+TEST(a_learn_beyond_the_limit_of_pending_versions_is_ignored)
+{
+    struct range_fixture lab;
+    lab_init(&lab, 30);
+    for (uint32_t version = 1; version <= COMING_MAX + 1; version++)
+        assert_int_equal(version > COMING_MAX,
+                         apply_learn(&lab, at_us(version), version, 10)->ignored);
+    assert_int_equal(COMING_MAX, range_state_learned(lab.state, HUNT));
     range_fixture_fini(&lab);
 }
 

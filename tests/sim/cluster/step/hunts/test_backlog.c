@@ -4,7 +4,7 @@
 #include "proto/envelope.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
-#include "tests/sim/lib/scenario.h"
+#include "tests/sim/lib/old_logs.h"
 
 #define EPOCH_MS 200
 
@@ -224,42 +224,50 @@ TEST(a_full_backlog_rejects_a_prize_that_is_passed_on)
 
 /* --- Summaries in parts ----------------------------------------------------------------------- */
 
-/* At this level a pending claim takes 40 bytes of a summary, so few are needed to fill a message.
- */
-#define FULL_CLAIMS_LEVEL (LEVEL_SUPPLY_TABLES - 1)
-#define RUSH_CLAIMS       (ENVELOPE_BODY_MAX / 40 + 10000)
-#define RUSH_EPOCH_MS     5000
+/* A pending claim takes 40 bytes of a cut ledger, so few are needed to fill a message. */
+#define RUSH_CLAIMS   (ENVELOPE_BODY_MAX / 40 + 10000)
+#define RUSH_EPOCH_MS 10000
 
 /* This node holds no replica, so the summary must be sent to it. */
 #define OUTSIDER 3
 
 static uint32_t parts_sent;
 
-/* Four nodes and one range; returns the epoch in which all claims were made. */
-static uint64_t rush(uint32_t knows, enum sim_fate (*fate)(const struct message *message))
+static void lay_out_rush(void)
 {
-    static struct action actions[ACTIONS_PER_REQUEST_MAX];
     memset(&play, 0, sizeof play);
     sim_init_empty(sim, 4, 1, RUSH_EPOCH_MS);
     sim->settings.founding_replicas = 3;
     sim->settings.players_max = 2 * RUSH_CLAIMS;
-    for (uint32_t node = 0; node < 4; node++)
-        sim->nodes[node].knows = knows;
-    sim->level_wait_ms = 600000;
-    sim_found(sim, 3);
-    roster_add(&play, OUTSIDER, 0);
-    play_begin(&play, play_hunt(SUPPLY_MAX));
-    const uint64_t epoch = sim_epoch(sim);
-    for (uint32_t made = 0; made < RUSH_CLAIMS;) {
-        for (uint32_t i = 0; i < ACTIONS_PER_REQUEST_MAX; i++, made++) {
-            actions[i] = (struct action){.kind = ACTION_CLAIM, .seq = 1, .player = {.bytes = {1}}};
-            memcpy(&actions[i].player.bytes[8], &made, sizeof made);
-        }
-        sim->reply_count = 0;
-        sim_send(sim, sim_leader(sim, 0), 1, actions, ACTIONS_PER_REQUEST_MAX);
-        sim_run(sim, 10);
-        assert_int_equal(OUTCOME_PENDING, sim_result(sim, 1, 0)->outcome);
+}
+
+/* Returns the claims of a request's worth of players, from number `first` on. */
+static const struct action *rush_claims(uint32_t first)
+{
+    static struct action actions[ACTIONS_PER_REQUEST_MAX];
+    for (uint32_t i = 0, number = first; i < ACTIONS_PER_REQUEST_MAX; i++, number++) {
+        actions[i] = (struct action){.kind = ACTION_CLAIM, .seq = 1, .player = {.bytes = {1}}};
+        memcpy(&actions[i].player.bytes[8], &number, sizeof number);
     }
+    return actions;
+}
+
+/* Migrates a range whose open epoch has all the claims, and gets a cut ledger
+ * (legacy/cut_ledgers.h). Returns that epoch. */
+static uint64_t rush(enum sim_fate (*fate)(const struct message *message))
+{
+    lay_out_rush();
+    old_found(LEVEL_VERSIONS, 3);
+    const uint64_t epoch = sim_epoch(sim);
+    old_define(play_hunt(SUPPLY_MAX));
+    old_decide(RECORD_ACTIVATE, epoch);
+    old_follow(OLD_ALL);
+    for (uint32_t made = 0; made < RUSH_CLAIMS; made += ACTIONS_PER_REQUEST_MAX)
+        old_log(0, sample_actions(rush_claims(made), ACTIONS_PER_REQUEST_MAX));
+    for (uint32_t node = 0; node < OUTSIDER; node++)
+        sim_restart(sim, node);
+    sim_settle(sim);
+    roster_add(&play, OUTSIDER, 0);
     assert_true(sim_epoch(sim) == epoch);
     parts_sent = 0;
     sim->fate = fate;
@@ -276,7 +284,7 @@ static void await_board(uint64_t epoch)
 
 TEST(a_summary_above_the_size_of_a_message_arrives_at_once)
 {
-    const uint64_t epoch = rush(FULL_CLAIMS_LEVEL, NULL);
+    const uint64_t epoch = rush(NULL);
     play_run_to_epoch(&play, epoch + 1);
     sim_run(sim, 100);
     assert_true(has_complete_board(OUTSIDER, epoch));
@@ -287,10 +295,20 @@ TEST(a_summary_above_the_size_of_a_message_arrives_at_once)
 
 TEST(a_complete_ledger_takes_about_a_byte_for_each_claim_of_a_batch)
 {
-    const uint64_t epoch = rush(0, NULL);
-    SIM_POLL(sim, has_complete_board(OUTSIDER, epoch), 2 * RUSH_EPOCH_MS, 10);
-    const struct summary *summary = merge_summary(cluster_merge(core(OUTSIDER)), epoch, 0);
-    assert_in_range(summary->ledger_bytes, RUSH_CLAIMS, RUSH_CLAIMS + RUSH_CLAIMS / 10);
+    constexpr uint32_t CLAIMS = 10 * ACTIONS_PER_REQUEST_MAX;
+    lay_out_rush();
+    sim_found(sim, 1);
+    play_begin(&play, play_hunt(SUPPLY_MAX));
+    const uint64_t epoch = sim_epoch(sim);
+    for (uint32_t made = 0; made < CLAIMS; made += ACTIONS_PER_REQUEST_MAX) {
+        sim->reply_count = 0;
+        sim_send(sim, 0, 1, rush_claims(made), ACTIONS_PER_REQUEST_MAX);
+        sim_run(sim, 10);
+        assert_int_equal(OUTCOME_PENDING, sim_result(sim, 1, 0)->outcome);
+    }
+    SIM_POLL(sim, has_complete_board(0, epoch), 2 * RUSH_EPOCH_MS, 10);
+    const struct summary *summary = merge_summary(cluster_merge(core(0)), epoch, 0);
+    assert_in_range(summary->ledger_bytes, CLAIMS, CLAIMS + CLAIMS / 10);
     play_fini(&play);
 }
 
@@ -303,7 +321,7 @@ static enum sim_fate lose_and_repeat_parts(const struct message *message)
 
 TEST(a_summary_arrives_although_its_parts_are_lost_and_repeated)
 {
-    await_board(rush(FULL_CLAIMS_LEVEL, lose_and_repeat_parts));
+    await_board(rush(lose_and_repeat_parts));
     play_fini(&play);
 }
 
@@ -317,7 +335,7 @@ static enum sim_fate lose_later_parts(const struct message *message)
 
 TEST(a_transfer_restarts_when_its_sender_dies)
 {
-    const uint64_t epoch = rush(FULL_CLAIMS_LEVEL, lose_later_parts);
+    const uint64_t epoch = rush(lose_later_parts);
     play_run_to_epoch(&play, epoch + 1);
     sim_run(sim, 100);
     assert_true(parts_sent > 0);
@@ -344,14 +362,7 @@ static enum sim_fate stall_first_transfer(const struct message *message)
 TEST(a_transfer_is_dropped_and_pulled_again_when_its_retries_are_used_up)
 {
     first_parts_sent = 0;
-    await_board(rush(FULL_CLAIMS_LEVEL, stall_first_transfer));
+    await_board(rush(stall_first_transfer));
     assert_true(first_parts_sent > 3);
-    play_fini(&play);
-}
-
-TEST(a_summary_is_sent_in_parts_at_an_early_level_too)
-{
-    await_board(rush(LEVEL_WAL_PREALLOCATION, NULL));
-    assert_int_equal(0, sim->oversized);
     play_fini(&play);
 }

@@ -7,7 +7,7 @@
 #include "tests/lib/test.h"
 #include "tests/sim/lib/recover_disks.h"
 #include "tests/sim/lib/roster.h"
-#include "tests/sim/lib/scenario.h"
+#include "tests/sim/lib/old_logs.h"
 
 #define NODES    3
 #define RANGES   4
@@ -15,11 +15,11 @@
 #define WAIT_MS  30000
 #define SEEDS    4
 
-/* So few that each range can hold them all, from LEVEL_CAPACITY. */
+/* So few that each range can hold them all. */
 #define FEW 10
 
-/* Founds a cluster for FEW players on the first `founders` nodes. Level 0 is the newest. */
-static void found(uint32_t nodes, uint32_t founders, uint32_t level, uint32_t snapshot_bytes)
+/* Founds a cluster for FEW players on the first `founders` nodes. */
+static void found(uint32_t nodes, uint32_t founders, uint32_t snapshot_bytes)
 {
     memset(&play, 0, sizeof play);
     sim_init_empty(sim, nodes, RANGES, EPOCH_MS);
@@ -27,8 +27,6 @@ static void found(uint32_t nodes, uint32_t founders, uint32_t level, uint32_t sn
     sim->settings.players_max = FEW;
     sim->snapshot_bytes = snapshot_bytes;
     sim->snapshot_us = snapshot_bytes != 0 ? 1000 * EPOCH_MS : 0;
-    for (uint32_t node = 0; node < nodes; node++)
-        sim->nodes[node].knows = level;
     sim_found(sim, founders);
     play_begin(&play, play_hunt(2));
 }
@@ -115,7 +113,7 @@ static void await_warning(enum alarm_kind kind, const char *text)
 
 TEST(a_capacity_raise_logs_one_record_in_each_range_and_survives_a_power_loss)
 {
-    found(NODES, NODES, 0, 0);
+    found(NODES, NODES, 0);
     fill(1, FEW);
     assert_int_equal(join(1, FEW), OUTCOME_FULL);
     set_players_max(2 * FEW);
@@ -148,7 +146,7 @@ static enum sim_fate lose_capacity_records(const struct message *message)
 
 TEST(a_new_leader_proposes_a_raise_that_was_lost_with_the_old_one)
 {
-    found(NODES, NODES, 0, 0);
+    found(NODES, NODES, 0);
     const uint32_t old = sim_leader(sim, 0);
     sim->fate = lose_capacity_records;
     set_players_max(2 * FEW);
@@ -167,7 +165,7 @@ TEST(a_new_leader_proposes_a_raise_that_was_lost_with_the_old_one)
 
 TEST(a_moved_replica_has_the_raised_capacity)
 {
-    found(NODES + 1, NODES, 0, 512);
+    found(NODES + 1, NODES, 512);
     set_players_max(3 * FEW);
     await_all_follow(3 * FEW);
     for (uint32_t range = 0; range < RANGES; range++)
@@ -185,7 +183,7 @@ TEST(a_moved_replica_has_the_raised_capacity)
 
 TEST(a_recovery_restores_a_raised_capacity_from_the_surviving_ranges)
 {
-    found(NODES, NODES, 0, 0);
+    found(NODES, NODES, 0);
     set_players_max(2 * FEW);
     await_all_follow(2 * FEW);
     fill(1, FEW + 5);
@@ -225,7 +223,7 @@ static void raise_under_faults(uint64_t seed)
     struct rng rng;
     rng_init(&rng, seed);
     rng_init(&weather, seed);
-    found(NODES, NODES, 0, 512);
+    found(NODES, NODES, 512);
     for (uint32_t players_max = FEW + 6; players_max <= 4 * FEW; players_max += 6) {
         const uint32_t victim = (uint32_t)rng_below(&rng, NODES);
         const uint32_t range = (uint32_t)rng_below(&rng, RANGES);
@@ -256,21 +254,19 @@ TEST(the_limit_is_exact_after_raises_under_faults)
     }
 }
 
-TEST(a_full_range_gets_its_new_share_as_soon_as_the_level_rises)
+TEST(a_full_range_gets_its_new_share_with_the_migration)
 {
     enum { OLD_SHARE = 3 };
-    found(NODES, NODES, LEVEL_CAPACITY - 1, 0);
-    fill(2, OLD_SHARE);
-    await_warning(ALARM_CAPACITY_FULL,
-                  "a range is full and rejects new players: upgrade the cluster to level 9, then "
-                  "raise players_max, now 10, with `cairnctl settings set players_max 20`, or "
-                  "delete a hunt");
-    assert_int_equal(join(2, OLD_SHARE), OUTCOME_FULL);
-    sim_upgrade_all(sim);
+    sim_init_empty(sim, NODES, RANGES, EPOCH_MS);
+    sim->settings.players_max = FEW;
+    old_found(LEVEL_CAPACITY - 1, NODES);
+    old_create(play_hunt(2));
+    for (uint32_t player = 0; player <= OLD_SHARE; player++)
+        (void)old_claim(2, player, PLAY_OWN);
+    play_power_on(&play);
+    assert_int_equal(engine_players(play_leading(&play, 2)), OLD_SHARE);
     await_all_follow(FEW);
     fill(2, FEW);
-    assert_int_equal(play_count_records(&play, 0, 2, 1, RECORD_CAPACITY), 1);
-    assert_int_equal(play_count_records(&play, 0, 3, 1, RECORD_CAPACITY), 0);
     play_assert_replicas_agree(&play);
     play_fini(&play);
 }
@@ -282,7 +278,7 @@ TEST(a_full_range_gets_its_new_share_as_soon_as_the_level_rises)
 
 TEST(nodes_without_a_replica_of_the_range_warn_too)
 {
-    found(SIM_NODES_MAX, NODES, 0, 0);
+    found(SIM_NODES_MAX, NODES, 0);
     for (uint32_t node = NODES; node < SIM_NODES_MAX; node++)
         roster_add(&play, node, 0);
     roster_await_stable(&play);
@@ -311,7 +307,7 @@ TEST(a_warning_lists_its_resources_and_offers_no_raise_beyond_the_limit)
 {
     static struct alarms alarms;
     const struct cluster_stalls stalls = {.moves = "", .shortages = {.low = 0xff, .full = 1}};
-    found(NODES, NODES, 0, 0);
+    found(NODES, NODES, 0);
     set_players_max(PLAYERS_MAX_LIMIT - 1);
     await_all_follow(PLAYERS_MAX_LIMIT - 1);
     sim_run(sim, 200);

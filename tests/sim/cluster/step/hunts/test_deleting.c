@@ -134,46 +134,6 @@ TEST(deletion_frees_capacity_for_another_hunt)
     play_fini(&play);
 }
 
-/* --- Cancelled hunts -------------------------------------------------------------------------- */
-
-static void await_defined(uint32_t count)
-{
-    SIM_AWAIT(sim, sim->defined_count >= count, 12000);
-}
-
-static struct definition *hunt_named(const char *id)
-{
-    struct definition *definition = play_hunt(1);
-    assert_int_equal(name_set(&definition->hunt, id, strlen(id)), STATUS_OK);
-    return definition;
-}
-
-TEST(a_hunt_whose_first_upload_was_cancelled_can_be_deleted)
-{
-    sim_init_at(sim, SIM_TWO_PHASE, 3, RANGES, 200);
-    play_begin(&play, play_hunt(2));
-    const uint16_t number = PLAY_HUNT + 1;
-    struct definition *definition = hunt_named("park");
-    sim->silent_group = 1;
-    sim_define(sim, sim_leader(sim, GROUP_SYSTEM), ++play.request_id, definition);
-    definition_free(definition);
-    await_defined(sim->defined_count + 1);
-    assert_int_equal(sim->defined.status, STATUS_NOT_FOUND);
-    /* Like any deletion, it needs all ranges. */
-    assert_int_equal(delete_hunt(number)->status, STATUS_NOT_FOUND);
-    sim->silent_group = SIM_NO_GROUP;
-    sim_settle(sim);
-    assert_true(hunt_cancelled(system_state_hunt(system_of(0), number)));
-    assert_non_null(engine_treasure_id(play_engine(&play, 0, 0), number, PLAY_OWN));
-
-    assert_int_equal(delete_hunt(number)->status, STATUS_OK);
-    SIM_AWAIT(sim, system_state_hunt(system_of(0), number)->freed, 10000);
-    for (uint32_t range = 0; range < RANGES; range++)
-        assert_null(engine_treasure_id(play_engine(&play, 0, range), number, PLAY_OWN));
-    play_assert_replicas_agree(&play);
-    play_fini(&play);
-}
-
 /* --- Nodes that have missed a deletion -------------------------------------------------------- */
 
 static const struct query_reply *await_answer(void)

@@ -75,15 +75,14 @@ static void set_state(uint32_t node, enum member_state member_state)
     assert_int_equal(sim->defined.status, STATUS_OK);
 }
 
-/* The nodes support this level; 0: the newest. */
-static void found(uint32_t level, uint32_t snapshot_bytes)
+static void found(uint32_t snapshot_bytes)
 {
     sim_init_empty(sim, NODES, 2, 1000);
     sim->settings.founding_replicas = 3;
     sim->settings.replace_after_ms = 600000;
     sim->snapshot_bytes = snapshot_bytes;
     sim->fate = fate;
-    found_three_and_join(level);
+    found_three_and_join(0);
     play_define(&play, play_hunt(1));
     AWAIT(system_states_agree());
     copied_bytes = 0;
@@ -93,7 +92,7 @@ TEST_FIXTURE(NULL, scenario_end);
 
 TEST(copies_and_changes_of_the_system_state_omit_file_contents)
 {
-    found(0, 100000);
+    found(100000);
     put_files(0, FILES);
     assert_int_equal(assert_files(FILES), 3);
     assert_in_range(copied_bytes, 1, 5000);
@@ -122,25 +121,15 @@ static void move_the_group_round(void)
 
 TEST(file_contents_reach_new_replicas_through_the_log)
 {
-    found(0, 0);
+    found(0);
     move_the_group_round();
 }
 
 TEST(file_contents_reach_new_replicas_through_snapshots)
 {
-    found(0, 100000);
+    found(100000);
     move_the_group_round();
     assert_true(sim->chunks > 2 * FILES);
-}
-
-TEST(files_are_rejected_until_the_level_supports_them)
-{
-    found(LEVEL_FILES - 1, 500);
-    assert_int_equal(put(0), STATUS_UNSUPPORTED);
-    sim_upgrade_all(sim);
-    AWAIT(system_states_agree() && cluster_level(core(0)) >= LEVEL_FILES);
-    put_files(0, 2);
-    assert_int_equal(assert_files(2), 3);
 }
 
 static bool disk_has_content(uint32_t node)
@@ -163,7 +152,7 @@ static bool disk_has_content(uint32_t node)
 
 TEST(the_files_of_a_deleted_hunt_are_purged)
 {
-    found(0, 100000);
+    found(100000);
     put_files(0, 1);
     sim_run(sim, 500);
     assert_true(disk_has_content(0) && disk_has_content(1) && disk_has_content(2));

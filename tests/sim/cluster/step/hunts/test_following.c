@@ -258,7 +258,7 @@ TEST(a_range_that_skips_versions_ends_their_pause_and_dates_their_treasures)
 
 TEST(a_late_range_is_reported_and_the_new_supply_counts)
 {
-    begin_at(0, play_hunt(3));
+    begin_with(play_hunt(3));
     cut_a_leader_off_from_the_system();
     const uint32_t before = sim->defined_count;
     start_publishing(play_hunt(1), false);
@@ -282,7 +282,7 @@ TEST(a_late_range_is_reported_and_the_new_supply_counts)
 
 TEST(a_silent_leader_delays_the_reply_only_until_the_deadline)
 {
-    begin_at(0, play_hunt(1));
+    begin_with(play_hunt(1));
     cut_a_leader_off_from_the_system();
     const struct sim_defined *reply = publish(play_hunt(2), false);
     assert_int_equal(STATUS_OK, reply->status);
@@ -291,7 +291,7 @@ TEST(a_silent_leader_delays_the_reply_only_until_the_deadline)
 
 TEST(a_leader_that_has_not_seen_a_hunt_activated_enforces_its_join_max)
 {
-    begin_at(0, play_hunt(1));
+    begin_with(play_hunt(1));
     struct definition *hunt = other_hunt(1);
     hunt->join.max = 1;
     assert_int_equal(STATUS_OK, code_set(&hunt->join.code, "HAFEN", 5));
@@ -332,7 +332,7 @@ TEST(a_leader_that_has_not_seen_a_hunt_activated_enforces_its_join_max)
 
 TEST(a_repeated_pause_names_exactly_the_ranges_that_lack_it)
 {
-    begin_at(0, play_hunt(1));
+    begin_with(play_hunt(1));
     cut_a_leader_off_from_the_system();
     assert_true(is_missing(command(HUNT_PAUSE, false), late_range));
     sim_run(sim, 20000);
@@ -341,72 +341,6 @@ TEST(a_repeated_pause_names_exactly_the_ranges_that_lack_it)
     sim_run(sim, 20000);
     let_the_leader_hear();
     assert_int_equal(0, command(HUNT_PAUSE, false)->missing_count);
-}
-
-TEST(below_supply_tables_a_late_removal_of_a_prize_waits_for_its_pending_claims)
-{
-    begin_at(LEVEL_SUPPLY_TABLES - 1, play_hunt(1));
-    play_define(&play, other_hunt(1));
-    cut_a_leader_off_from_the_system();
-    struct definition *without = play_hunt(1);
-    without->treasures[PLAY_RARE].id = (struct name){"plain"};
-    without->treasures[PLAY_RARE].supply = 0;
-    start_publishing(without, true);
-    run_until_in_force(PLAY_HUNT);
-    const uint64_t epoch = sim_epoch(sim);
-    assert_int_equal(OUTCOME_PENDING, claim_in(PLAY_HUNT, late_range, 0, PLAY_RARE).outcome);
-    let_the_leader_hear();
-    assert_int_equal(OUTCOME_UNAVAILABLE, claim_in(PLAY_HUNT, late_range, 1, PLAY_OWN).outcome);
-    assert_int_equal(OUTCOME_FOUND, claim_in(OTHER, late_range, 2, PLAY_OWN).outcome);
-    assert_int_equal(epoch, sim_epoch(sim));
-    play_run_to_epoch(&play, epoch + 1);
-    assert_int_equal(2, claim_in(PLAY_HUNT, late_range, 3, PLAY_OWN).definition_version);
-    play_settle(&play, epoch);
-    assert_int_equal(1, play_assert_earliest_won(&play, PLAY_RARE, 1));
-}
-
-static void make_followers_drop(uint32_t group)
-{
-    for (uint32_t node = 0; node < 3; node++) {
-        if (node != late_node)
-            sim->nodes[node].drops_group = group;
-    }
-}
-
-/* The third version has the supplies of the first, which is active as far as the leader has applied
- * its log. But the entries in flight activate the second, and add a pending claim. */
-TEST(below_supply_tables_a_late_version_may_be_deferred_by_entries_in_flight)
-{
-    begin_at(LEVEL_SUPPLY_TABLES - 1, play_hunt(3));
-    play_run_to_epoch(&play, sim_epoch(sim) + 1);
-    const uint64_t epoch = sim_epoch(sim) + 1;
-    start_publishing(play_hunt(1), true);
-    sim_run(sim, 200);
-    cut_a_leader_off_from_the_system();
-    start_publishing(play_hunt(3), true);
-    while ((sim->now_us / 1000 + 10) % EPOCH_MS != 0)
-        sim_run(sim, 1);
-    assert_int_equal(epoch, hunt_newest_active(system_hunt(PLAY_HUNT))->active_from_epoch);
-
-    make_followers_drop(late_range);
-    sim_run(sim, 30);
-    struct play_sent *early = play_next_claim(&play, late_range, 0, PLAY_RARE);
-    (void)play_send(&play, early);
-    sim->nodes[late_node].drops_group = SIM_NO_GROUP;
-    sim->fate = NULL;
-    const struct range_replica *leader = cluster_range_replica(core(late_node), late_range);
-    SIM_AWAIT(sim, leader->logged.learning.versions[PLAY_HUNT] == 3, 200);
-    assert_int_equal(epoch - 1, range_state_open_epoch(leader->state));
-    struct play_sent *late = play_next_claim(&play, late_range, 1, PLAY_OWN);
-    (void)play_send(&play, late);
-
-    make_followers_drop(SIM_NO_GROUP);
-    SIM_AWAIT(sim, range_state_defers_version(leader->state, PLAY_HUNT), 300);
-    sim_run(sim, 100);
-    assert_int_equal(2, play_answer(&play, early)->definition_version);
-    assert_int_equal(OUTCOME_UNAVAILABLE, play_answer(&play, late)->outcome);
-    play_run_to_epoch(&play, epoch + 1);
-    assert_int_equal(3, claim_in(PLAY_HUNT, late_range, 2, PLAY_OWN).definition_version);
 }
 
 /* Awards one of the other hunt's two prizes while the late range knows nothing of that hunt. */
@@ -436,7 +370,7 @@ static void assert_that_the_late_range_awards_the_last_prize(void)
 
 TEST(a_range_counts_the_awards_of_a_hunt_that_it_lacks)
 {
-    begin_at(0, play_hunt(1));
+    begin_with(play_hunt(1));
     cut_a_leader_off_from_the_system();
     award_behind_the_late_range();
     assert_int_equal(1, engine_awarded(play_leading(&play, late_range), OTHER, PLAY_RARE));
@@ -446,7 +380,7 @@ TEST(a_range_counts_the_awards_of_a_hunt_that_it_lacks)
 
 TEST(a_deleted_hunt_keeps_its_totals_until_the_late_range_has_stopped)
 {
-    begin_at(0, play_hunt(1));
+    begin_with(play_hunt(1));
     assert_int_equal(OUTCOME_PENDING, claim_in(PLAY_HUNT, 0, 0, PLAY_BELL).outcome);
     cut_a_leader_off_from_the_system();
     assert_true(is_missing(command(HUNT_DELETE, false), late_range));
@@ -469,7 +403,7 @@ TEST(a_deleted_hunt_keeps_its_totals_until_the_late_range_has_stopped)
 
 TEST(a_new_system_leader_confirms_what_its_predecessor_could_not)
 {
-    begin_at(0, play_hunt(1));
+    begin_with(play_hunt(1));
     cut_a_leader_off_from_the_system();
     assert_true(is_missing(publish(play_hunt(2), true), late_range));
     sim_run(sim, 10 * FOLLOWING_REPORT_MS_MAX);
@@ -486,7 +420,7 @@ TEST(no_claim_waits_wherever_the_system_group_fails_in_a_publication)
     for (uint32_t ms = 0; ms < 60; ms += 4) {
         if (ms > 0)
             play_fini(&play);
-        begin_at(0, play_hunt(1));
+        begin_with(play_hunt(1));
         start_publishing(other_hunt(1), false);
         sim_run(sim, ms);
         sim->silent_group = GROUP_SYSTEM;
@@ -548,7 +482,7 @@ static void assert_that_the_ranges_have_the_newest_definition(void)
 
 TEST(resuming_revealing_closing_and_deleting_log_small_records)
 {
-    begin_at(0, large_hunt("harbour"));
+    begin_with(large_hunt("harbour"));
     const size_t in_range = logged_bytes(0), in_system = logged_bytes(GROUP_SYSTEM);
     assert_true(in_range > 500000);
     struct definition *hunt = large_hunt("harbour");
@@ -613,52 +547,4 @@ TEST(a_backup_that_follows_a_deletion_sees_its_purge_pending)
     while (!cluster_backup(core(sim_leader(sim, GROUP_SYSTEM)), GROUP_SYSTEM, 0, &backup))
         sim_run(sim, 1);
     assert_in_range(backup.purge_epoch, 1, sim_epoch(sim));
-}
-
-/* --- The rise to LEVEL_VERSIONS --------------------------------------------------------------- */
-
-static enum sim_fate lose_promises(const struct message *message)
-{
-    return message->kind == MESSAGE_LEARNED ? SIM_LOST : SIM_ARRIVES;
-}
-
-TEST(a_level_rise_cancels_an_undecided_version_and_releases_its_promises)
-{
-    begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
-    upgrade();
-    sim->fate = lose_promises;
-    assert_int_equal(STATUS_NOT_FOUND, publish(play_hunt(2), false)->status);
-    assert_true(cluster_level(core(sim_leader(sim, GROUP_SYSTEM))) >= LEVEL_VERSIONS);
-    sim->fate = NULL;
-    sim_run(sim, 100);
-    for (uint32_t range = 0; range < RANGES; range++)
-        assert_int_equal(1, claim_in(PLAY_HUNT, range, 0, PLAY_OWN).definition_version);
-    assert_int_equal(0, publish(play_hunt(2), false)->missing_count);
-    run_until_in_force(PLAY_HUNT);
-    assert_int_equal(3, claim_in(PLAY_HUNT, 0, 1, PLAY_OWN).definition_version);
-}
-
-/* A range never activates a version that is replaced before its epoch. */
-TEST(treasures_from_before_a_level_rise_keep_their_first_epoch)
-{
-    begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
-    const uint64_t first = hunt_newest_active(system_hunt(PLAY_HUNT))->active_from_epoch;
-    upgrade();
-    sim_run(sim, 6000);
-    assert_int_equal(LEVEL_NEWEST, cluster_level(core(sim_leader(sim, GROUP_SYSTEM))));
-    assert_int_equal(STATUS_OK, publish(play_hunt(2), false)->status);
-    assert_int_equal(first, system_hunt(PLAY_HUNT)->first_epochs[PLAY_OWN]);
-}
-
-TEST(a_range_still_at_the_old_level_settles_no_award_that_it_cannot_store)
-{
-    begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
-    upgrade();
-    cut_a_leader_off_from_the_system();
-    sim_run(sim, 6000);
-    assert_int_equal(LEVEL_NEWEST, cluster_level(core(sim_leader(sim, GROUP_SYSTEM))));
-    award_behind_the_late_range();
-    assert_true(range_state_level(leading(late_range)) < LEVEL_VERSIONS);
-    let_the_leader_hear();
-    assert_that_the_late_range_awards_the_last_prize();
 }

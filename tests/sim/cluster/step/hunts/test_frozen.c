@@ -1,5 +1,5 @@
-/* tests/sim/cluster/step/hunts/test_frozen.c -- Frozen boards on nodes that lag or restart, across
- * an upgrade, while a range is lost, and with more players than a board lists. */
+/* tests/sim/cluster/step/hunts/test_frozen.c -- Frozen boards on nodes that lag or restart, while
+ * a range is lost, and with more players than a board lists. */
 #include "tests/lib/test.h"
 #include "tests/sim/lib/scenario.h"
 
@@ -53,12 +53,9 @@ static void assert_frozen_on(uint32_t node)
     assert_true(cluster_frozen_since(core(node), hunt_on(node), SIM_START_US + sim->now_us) != 0);
 }
 
-static void begin(uint32_t ranges, uint32_t level)
+static void begin(uint32_t ranges)
 {
-    sim_init_empty(sim, 3, ranges, EPOCH_MS);
-    for (uint32_t node = 0; node < 3; node++)
-        sim->nodes[node].knows = level;
-    sim_found(sim, 3);
+    sim_init(sim, 3, ranges, EPOCH_MS);
     play_begin(&play, play_hunt(2));
 }
 
@@ -76,12 +73,21 @@ static uint32_t find_follower(void)
     }
 }
 
+/* In the version's first epoch, no summary has the freeze yet. */
 TEST(a_node_that_missed_the_freeze_learns_it_from_its_replicas)
 {
-    begin(1, LEVEL_FROZEN_FIXED - 1);
+    begin(1);
     const uint32_t node = find_follower();
     sim->nodes[node].drops_group = GROUP_SYSTEM;
-    play_through_freeze();
+    sim->fate = sim_lose_system_pulls;
+    play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
+    (void)publish_freeze();
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
+    sim_run(sim, EPOCH_MS - 10);
+    uint64_t last;
+    assert_true(cluster_frozen(core(node), hunt_on(node), sim_epoch(sim), &last));
+    play_claim_everywhere(&play, PLAYERS, PLAYERS, PLAY_OWN);
+    pass_epochs(3);
     assert_int_equal(hunt_on(node)->newest, 1);
     assert_frozen_on(node);
     play_fini(&play);
@@ -136,9 +142,24 @@ TEST(a_range_that_missed_the_freeze_does_not_unfreeze_the_other_ranges)
     play_fini(&play);
 }
 
+TEST(a_freeze_that_no_range_has_heard_of_outlasts_the_retained_boards)
+{
+    begin(1);
+    play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
+    sim->nodes[sim_leader(sim, 0)].drops_group = GROUP_SYSTEM;
+    sim->fate = sim_lose_system_pulls;
+    sim_run(sim, 3000);
+    (void)publish_freeze();
+    play_claim_everywhere(&play, PLAYERS, PLAYERS, PLAY_OWN);
+    pass_epochs(2 * BOARDS_KEPT);
+    assert_int_equal(range_state_learned(cluster_range_state(core(0), 0), PLAY_HUNT), 1);
+    assert_frozen_on(sim_leader(sim, GROUP_SYSTEM));
+    play_fini(&play);
+}
+
 TEST(a_slow_clock_does_not_delay_the_freeze)
 {
-    begin(1, 0);
+    begin(1);
     const uint32_t node = find_follower();
     const uint64_t at_ms = publish_freeze(), slow_us = UINT64_C(1000) * (at_ms - 150);
     while (SIM_START_US + sim->now_us < slow_us)
@@ -166,30 +187,6 @@ TEST(a_restarted_node_knows_that_it_may_have_missed_a_freeze)
         sim_run(sim, 1);
     }
     assert_true(cluster_frozen_since(core(node), hunt_on(node), SIM_START_US + sim->now_us) != 0);
-    play_fini(&play);
-}
-
-TEST(an_upgrade_keeps_the_board_and_drops_the_retained_summary)
-{
-    uint64_t last;
-    begin(2, LEVEL_FROZEN_FIXED - 1);
-    play_through_freeze();
-    pass_epochs(2 * BOARDS_KEPT);
-    assert_true(cluster_frozen(core(0), hunt_on(0), sim_epoch(sim), &last));
-    assert_non_null(range_state_frozen(cluster_range_state(core(0), 0), last));
-    sim->level_wait_ms = 4000;
-    sim_upgrade_all(sim);
-    sim_run(sim, 2000);
-    for (uint32_t ms = 0; ms < 2000 || cluster_level(core(0)) < LEVEL_FROZEN_FIXED; ms++) {
-        assert_in_range(ms, 0, 60000);
-        assert_frozen_on(0);
-        sim_run(sim, 1);
-    }
-    pass_epochs(3);
-    for (uint32_t node = 0; node < 3; node++) {
-        assert_frozen_on(node);
-        assert_null(range_state_frozen(cluster_range_state(core(node), 0), last));
-    }
     play_fini(&play);
 }
 
@@ -221,7 +218,7 @@ static bool is_listed(uint32_t node, const struct player_id *player)
 
 TEST(bans_and_erasures_reach_the_board_while_a_range_is_lost)
 {
-    begin(3, 0);
+    begin(3);
     play_through_freeze();
     lose_range();
     const struct correction ban = {.kind = CORRECTION_BAN, .player = play.players[0][0]};
@@ -253,7 +250,7 @@ TEST(bans_and_erasures_reach_the_board_while_a_range_is_lost)
 
 TEST(a_freeze_that_begins_while_a_range_is_lost_has_a_board_but_no_ranks)
 {
-    begin(3, 0);
+    begin(3);
     play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
     const uint64_t at_ms = publish_freeze();
     sim->silent_group = LOST;

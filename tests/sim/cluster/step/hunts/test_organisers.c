@@ -70,14 +70,13 @@ static void submit_hunt(uint32_t node, uint32_t max)
     definition_free(definition);
 }
 
-/* The nodes support this level; 0: the newest. */
-static void found(uint32_t level)
+static void found(void)
 {
     sim_init_empty(sim, NODES, 2, 1000);
     sim->settings.founding_replicas = 3;
     sim->settings.replace_after_ms = 600000;
     sim->snapshot_bytes = 500;
-    found_three_and_join(level);
+    found_three_and_join(0);
     play_define(&play, hunt_for(QUOTA));
     AWAIT(system_states_agree());
     assert_false(system_is_ours(sim->nodes[NODES - 1].core));
@@ -100,7 +99,7 @@ static void compact(uint32_t node)
 
 TEST(replicas_and_copies_get_the_organiser_from_logs_and_snapshots)
 {
-    found(0);
+    found();
     assert_int_equal(appoint(1), STATUS_OK);
     assert_organiser(1);
     const uint32_t leader = await_leader(), follower = (leader + 1) % 3;
@@ -119,20 +118,10 @@ TEST(replicas_and_copies_get_the_organiser_from_logs_and_snapshots)
     assert_organiser(0);
 }
 
-TEST(organisers_are_rejected_until_the_level_supports_them)
-{
-    found(LEVEL_ORGANISERS - 1);
-    assert_int_equal(appoint(1), STATUS_UNSUPPORTED);
-    assert_int_equal(appoint(0), STATUS_UNSUPPORTED);
-    sim_upgrade_all(sim);
-    AWAIT(appoint(1) == STATUS_OK);
-    assert_organiser(1);
-}
-
 /* The leader fails at each stage of a proposal, and the administrator retries with a new token. */
 TEST(the_organiser_token_of_a_retry_wins_after_a_change_of_leader)
 {
-    found(0);
+    found();
     for (uint8_t ms = 0; ms < 6; ms++) {
         const uint32_t leader = await_leader();
         const uint8_t retried = ms % 3 == 2 ? 0 : 100 + ms;
@@ -149,7 +138,7 @@ TEST(the_organiser_token_of_a_retry_wins_after_a_change_of_leader)
 /* Both pass the checks of the node that proposes them. */
 TEST(a_new_organiser_and_an_upload_beyond_their_quota_exclude_each_other)
 {
-    found(0);
+    found();
     submit(await_leader(), command_for(1));
     submit_hunt(await_leader(), 1000);
     AWAIT(sim->defined.request_id == play.request_id);
@@ -164,7 +153,7 @@ TEST(a_new_organiser_and_an_upload_beyond_their_quota_exclude_each_other)
 /* The organiser uploads at every moment at which the leader accepts the token. */
 TEST(an_upload_during_the_deletion_does_not_create_the_hunt_again)
 {
-    found(0);
+    found();
     assert_int_equal(appoint(1), STATUS_OK);
     const uint32_t leader = await_leader();
     uint32_t uploads = 0;

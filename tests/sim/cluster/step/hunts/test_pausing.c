@@ -290,28 +290,24 @@ TEST(a_pause_is_rejected_while_a_resume_is_undecided)
 /* The first reply may have been lost while the resume is in progress. */
 TEST(a_retried_resume_waits_for_the_same_version)
 {
-    sim_init_at(sim, SIM_TWO_PHASE, 3, RANGES, EPOCH_MS);
-    play_begin(&play, play_hunt(1));
+    play_init(&play, 3, RANGES, EPOCH_MS, 1);
     pause_hunt();
-    const struct cluster_event event = {
-        .kind = EVENT_HUNT,
-        .hunt_command = {.request_id = 7000,
-                         .kind = HUNT_RESUME,
-                         .hunt = PLAY_HUNT,
-                         .extends = true},
-    };
     const uint32_t answers = sim->defined_count;
-    sim->silent_group = 1; /* so that it cannot be decided yet */
-    sim_event(sim, sim_leader(sim, GROUP_SYSTEM), &event);
-    sim_run(sim, 1000);
-    assert_int_equal(sim->defined_count, answers);
-    /* The pending resume shifts the times, and this request does not ask for that. */
-    assert_int_equal(order(HUNT_RESUME, false)->status, STATUS_CONFLICT);
-    sim->silent_group = SIM_NO_GROUP;
-    const struct sim_defined *again = order(HUNT_RESUME, true);
+    /* The first resume shifts the times, and the second does not ask for that. */
+    for (uint32_t i = 0; i < 3; i++) {
+        const struct hunt_command resume = {
+            .request_id = 7000 + i, .kind = HUNT_RESUME, .hunt = PLAY_HUNT, .extends = i != 1};
+        sim_event(sim, sim_leader(sim, GROUP_SYSTEM),
+                  &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = resume});
+    }
+    SIM_AWAIT(sim, sim->defined_count == answers + 1, 1000);
+    assert_int_equal(sim->defined.request_id, 7001);
+    assert_int_equal(sim->defined.status, STATUS_CONFLICT);
+    SIM_AWAIT(sim, sim->defined_count == answers + 3, 1000);
+    const struct sim_defined *again = &sim->defined;
+    assert_int_equal(again->request_id, 7002);
     assert_int_equal(again->status, STATUS_OK);
     assert_int_equal(again->version, 2);
-    assert_int_equal(sim->defined_count, answers + 3);
     assert_true(known_hunt(0)->pause.until_epoch == again->active_from_epoch);
     play_fini(&play);
 }
@@ -327,17 +323,5 @@ TEST(an_upload_does_not_end_a_pause)
     assert_int_equal(result.definition_version, 2);
     assert_int_equal(order(HUNT_RESUME, false)->version, 3);
     assert_int_equal(order(HUNT_RESUME, false)->status, STATUS_INVALID);
-    play_fini(&play);
-}
-
-/* --- Rule 11 ---------------------------------------------------------------------------------- */
-
-TEST(a_pause_is_rejected_at_an_older_level)
-{
-    sim_init_old(sim, 3, RANGES, EPOCH_MS);
-    play_begin(&play, play_hunt(1));
-    assert_int_equal(order(HUNT_PAUSE, false)->status, STATUS_UNSUPPORTED);
-    assert_int_equal(order(HUNT_RESUME, false)->status, STATUS_UNSUPPORTED);
-    assert_int_equal(play_now(&play, 0, 0, PLAY_OWN).outcome, OUTCOME_FOUND);
     play_fini(&play);
 }

@@ -307,25 +307,6 @@ TEST(the_system_group_purges_the_previous_run)
     assert_in_range(backup.purge_epoch, 1, sim_epoch(sim));
 }
 
-TEST(a_hunt_from_an_earlier_level_runs_again_once_the_level_has_risen)
-{
-    sim_init_at(sim, LEVEL_HUNT_INSTANCE - 1, 3, RANGES, EPOCH_MS);
-    play_begin(&play, play_hunt(1));
-    assert_first_claims(PLAY_HUNT, OUTCOME_FOUND, false);
-    assert_int_equal(0, definition_of(harbour())->instance);
-    assert_int_equal(STATUS_UNSUPPORTED, command(rerun_of(harbour(), false)));
-    for (uint32_t node = 0; node < sim->count; node++) {
-        sim->nodes[node].knows = 0;
-        sim_restart(sim, node);
-    }
-    sim_settle(sim);
-    AWAIT(system_state_level(system_of(leader())) >= LEVEL_RERUN);
-    run_again();
-    assert_true(definition_of(harbour())->instance != 0 && definition_of(harbour())->binds_tokens);
-    assert_first_claims(harbour()->number, OUTCOME_FOUND, false);
-    AWAIT(system_state_hunt(system_of(leader()), PLAY_HUNT)->freed);
-}
-
 /* --- Concurrent requests ---------------------------------------------------------------------- */
 
 static uint32_t count_reruns(void)

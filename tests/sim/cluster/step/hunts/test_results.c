@@ -35,7 +35,7 @@ static void assert_winners(uint32_t supply)
 
 static void publish_behind_the_late_range(struct definition *before, struct definition *after)
 {
-    begin_at(0, before);
+    begin_with(before);
     cut_a_leader_off_from_the_system();
     start_publishing(after, true);
     run_until_in_force(PLAY_HUNT);
@@ -75,7 +75,7 @@ TEST(a_removed_prize_is_not_awarded_and_the_late_range_plays_on)
 
 TEST(a_supply_is_announced_if_an_amendment_replaces_its_version_before_its_epoch)
 {
-    begin_at(0, play_hunt(5));
+    begin_with(play_hunt(5));
     play_run_to_epoch(&play, sim_epoch(sim) + 1);
     const uint64_t epoch = publish(play_hunt(1), false)->active_from_epoch;
     struct definition *amended = play_hunt(1);
@@ -102,61 +102,9 @@ static void restart_from_snapshots(void)
 
 TEST(the_settled_supplies_survive_a_snapshot)
 {
-    begin_at(0, play_hunt(2));
+    begin_with(play_hunt(2));
     restart_from_snapshots();
     claim_prize(0, 3, 1);
-    assert_winners(2);
-}
-
-static void rise_from_level_12(struct definition *hunt)
-{
-    begin_at(LEVEL_SUPPLY_TABLES - 1, hunt);
-    upgrade();
-}
-
-static bool has_risen(void)
-{
-    return cluster_level(core(sim_leader(sim, GROUP_SYSTEM))) >= LEVEL_SUPPLY_TABLES;
-}
-
-TEST(a_level_rise_announces_the_supplies_of_the_active_version)
-{
-    rise_from_level_12(play_hunt(2));
-    SIM_AWAIT(sim, has_risen(), 10000);
-    sim_run(sim, 3 * EPOCH_MS);
-    claim_prize(0, 3, 1);
-    assert_winners(2);
-}
-
-TEST(a_level_rise_announces_the_supplies_of_a_waiting_version)
-{
-    rise_from_level_12(play_hunt(1));
-    /* Each version waits for more than an epoch, so the last spans the rise. */
-    uint32_t supply = 1;
-    while (!has_risen()) {
-        assert_int_equal(STATUS_OK, publish(play_hunt(++supply), false)->status);
-        for (uint32_t ms = 0; ms < EPOCH_MS / 2 && !has_risen(); ms++)
-            sim_run(sim, 1);
-    }
-    assert_true(sim_epoch(sim) < sim->defined.active_from_epoch);
-    run_until_in_force(PLAY_HUNT);
-    claim_prize(0, supply + 1, supply);
-    assert_winners(supply);
-}
-
-TEST(a_range_still_at_the_old_level_settles_no_supply_table_that_it_cannot_store)
-{
-    rise_from_level_12(play_hunt(2));
-    cut_a_leader_off_from_the_system();
-    SIM_AWAIT(sim, has_risen(), 10000);
-    sim_run(sim, 3 * EPOCH_MS);
-    assert_true(range_state_level(leading(late_range)) < LEVEL_SUPPLY_TABLES);
-    const uint64_t log_end = play_log_end(&play, late_node, late_range);
-    claim_prize(late_range, 1, 1);
-    claim_prize(prompt_range, 2, 1);
-    sim_run(sim, 3 * EPOCH_MS);
-    assert_int_equal(0, play_count_records(&play, late_node, late_range, log_end, RECORD_SETTLE));
-    let_the_leader_hear();
     assert_winners(2);
 }
 
@@ -171,9 +119,9 @@ static struct definition *closing_hunt(int64_t closes_at_ms)
 }
 
 /* Starts a cluster whose hunt ends in the middle of an epoch, some seconds later. */
-static int64_t begin_closing(uint32_t level)
+static int64_t begin_closing(void)
 {
-    begin_at(level, play_hunt(1));
+    begin_with(play_hunt(1));
     const int64_t end_ms = (int64_t)(sim_epoch(sim) + 6) * EPOCH_MS + EPOCH_MS / 2;
     play_define(&play, closing_hunt(end_ms));
     run_until_in_force(PLAY_HUNT);
@@ -203,9 +151,9 @@ static void await_final(void)
     SIM_POLL(sim, is_final(0) && is_final(1) && is_final(2), 4 * EPOCH_MS, 10);
 }
 
-static void miss_an_extension(uint32_t level)
+TEST(a_node_that_has_missed_an_extension_calls_no_board_final)
 {
-    const int64_t end_ms = begin_closing(level), later_ms = end_ms + 8 * EPOCH_MS;
+    const int64_t end_ms = begin_closing(), later_ms = end_ms + 8 * EPOCH_MS;
     cut_a_leader_off_from_the_system();
     start_publishing(closing_hunt(later_ms), true);
     assert_not_final_until(later_ms - EPOCH_MS);
@@ -215,19 +163,9 @@ static void miss_an_extension(uint32_t level)
     await_final();
 }
 
-TEST(a_node_that_has_missed_an_extension_calls_no_board_final)
-{
-    miss_an_extension(0);
-}
-
-TEST(at_an_older_level_a_node_needs_a_current_system_state_to_call_a_board_final)
-{
-    miss_an_extension(LEVEL_ENDED_LISTS - 1);
-}
-
 TEST(a_node_that_has_missed_a_pause_calls_no_board_final)
 {
-    const int64_t end_ms = begin_closing(0);
+    const int64_t end_ms = begin_closing();
     cut_a_leader_off_from_the_system();
     (void)command(HUNT_PAUSE, false);
     assert_not_final_until(end_ms + 4 * EPOCH_MS);
@@ -238,7 +176,7 @@ TEST(a_node_that_has_missed_a_pause_calls_no_board_final)
 
 TEST(no_board_is_final_while_a_range_has_missed_the_end)
 {
-    begin_at(0, play_hunt(1));
+    begin_with(play_hunt(1));
     cut_a_leader_off_from_the_system();
     start_publishing(closing_hunt(now_ms()), true);
     assert_not_final_until(now_ms() + 5 * EPOCH_MS);
@@ -249,7 +187,7 @@ TEST(no_board_is_final_while_a_range_has_missed_the_end)
 
 TEST(a_board_becomes_final_without_the_system_group)
 {
-    const int64_t end_ms = begin_closing(0);
+    const int64_t end_ms = begin_closing();
     sim->silent_group = GROUP_SYSTEM;
     assert_not_final_until(end_ms);
     await_final();
@@ -257,7 +195,7 @@ TEST(a_board_becomes_final_without_the_system_group)
 
 TEST(a_board_is_final_only_once_it_counts_the_last_award)
 {
-    const int64_t end_ms = begin_closing(0);
+    const int64_t end_ms = begin_closing();
     run_until_ms(end_ms - 100);
     claim_prize(0, 1, 2);
     SIM_AWAIT(sim, is_final(0), 4 * EPOCH_MS);
@@ -280,7 +218,7 @@ static bool stays_final_with(struct definition *hunt)
 
 TEST(a_waiting_version_withdraws_the_flag_only_if_it_can_change_the_result)
 {
-    const int64_t end_ms = begin_closing(0);
+    const int64_t end_ms = begin_closing();
     run_until_ms(end_ms);
     await_final();
     assert_true(stays_final_with(closing_hunt(end_ms - 1)));
@@ -302,7 +240,7 @@ static struct result resend(struct play_sent *sent)
 
 TEST(an_earlier_end_applies_once_it_is_confirmed)
 {
-    begin_at(0, play_hunt(1));
+    begin_with(play_hunt(1));
     assert_int_equal(0, publish(closing_hunt(now_ms()), false)->missing_count);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_int_equal(OUTCOME_ENDED, claim_in(PLAY_HUNT, range, 0, PLAY_RARE).outcome);
@@ -311,7 +249,7 @@ TEST(an_earlier_end_applies_once_it_is_confirmed)
 
 TEST(an_earlier_end_accepts_late_claims_at_once_but_gives_them_no_prize)
 {
-    begin_at(0, play_hunt(1));
+    begin_with(play_hunt(1));
     struct definition *hunt = closing_hunt(now_ms());
     hunt->late_ms = 60000;
     assert_int_equal(0, publish(hunt, false)->missing_count);
@@ -326,7 +264,7 @@ TEST(an_earlier_end_accepts_late_claims_at_once_but_gives_them_no_prize)
 
 TEST(a_claim_in_added_time_waits_for_the_version_and_keeps_its_seq)
 {
-    const int64_t end_ms = begin_closing(0);
+    const int64_t end_ms = begin_closing();
     assert_int_equal(OUTCOME_FOUND, claim_in(PLAY_HUNT, 0, 0, PLAY_OWN).outcome);
     run_until_ms(end_ms - 100);
     assert_int_equal(0, publish(closing_hunt(end_ms + 60000), false)->missing_count);
@@ -360,7 +298,7 @@ static struct player_command joining(uint32_t player, const char *name, bool by_
 
 TEST(only_an_organiser_adds_or_names_a_player_after_the_end)
 {
-    const int64_t end_ms = begin_closing(0);
+    const int64_t end_ms = begin_closing();
     assert_int_equal(STATUS_OK, execute(joining(0, "", false)).status);
     run_until_ms(end_ms);
     assert_int_equal(STATUS_ENDED, execute(joining(1, "Stranger", false)).status);
@@ -428,9 +366,9 @@ static void assert_final_until(int64_t ms)
 
 /* The system group loses its quorum with a pause in its leader's log, and the board becomes final.
  * Then a follower returns, which can only elect that leader again. */
-static void commit_a_pause_after_the_end(uint32_t level)
+static void commit_a_pause_after_the_end(void)
 {
-    const int64_t end_ms = begin_closing(level);
+    const int64_t end_ms = begin_closing();
     const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     assert_int_equal(STATUS_OK, execute(joining(0, "Foxes", false)).status);
     sim->silent_group = GROUP_SYSTEM;
@@ -461,7 +399,7 @@ static void assert_lapsed(void)
 
 TEST(a_pause_that_commits_after_the_end_lapses_and_the_board_stays_final)
 {
-    commit_a_pause_after_the_end(0);
+    commit_a_pause_after_the_end();
     assert_final_until(now_ms() + 4 * EPOCH_MS);
     assert_lapsed();
     assert_int_equal(STATUS_ENDED, rename_first_player());
@@ -471,19 +409,10 @@ TEST(a_pause_that_commits_after_the_end_lapses_and_the_board_stays_final)
     assert_final_until(now_ms() + 3 * EPOCH_MS);
 }
 
-TEST(at_level_13_a_pause_that_commits_after_the_end_reopens_the_hunt)
-{
-    commit_a_pause_after_the_end(LEVEL_LATE_PAUSES - 1);
-    SIM_AWAIT(sim, !is_final(0) && !is_final(1) && !is_final(2), 4 * EPOCH_MS);
-    assert_not_final_until(now_ms() + 2 * EPOCH_MS);
-    assert_int_equal(STATUS_OK, rename_first_player());
-    assert_all_claims(OUTCOME_NOT_OPEN);
-}
-
 /* The pause commits at once, but the ranges log it a few milliseconds too late. */
 static void pause_at_the_last_moment(void)
 {
-    run_until_ms(begin_closing(0) - 1);
+    run_until_ms(begin_closing() - 1);
     const struct sim_defined *paused = command(HUNT_PAUSE, false);
     assert_int_equal(STATUS_OK, paused->status);
     assert_int_equal(0, paused->missing_count);
@@ -512,7 +441,7 @@ TEST(a_resume_before_the_lapse_extends_the_hunt)
 
 TEST(a_pause_that_every_range_has_in_time_holds_the_hunt_beyond_its_end)
 {
-    const int64_t end_ms = begin_closing(0);
+    const int64_t end_ms = begin_closing();
     assert_int_equal(0, command(HUNT_PAUSE, false)->missing_count);
     assert_not_final_until(end_ms + 3 * EPOCH_MS);
     assert_true(shows_pause(0));
@@ -525,7 +454,7 @@ TEST(a_pause_that_every_range_has_in_time_holds_the_hunt_beyond_its_end)
 /* Returns after the end, with `late_range` still unaware of the pause. */
 static void pause_only_some_ranges_in_time(void)
 {
-    const int64_t end_ms = begin_closing(0);
+    const int64_t end_ms = begin_closing();
     assert_int_equal(OUTCOME_FOUND, claim_in(PLAY_HUNT, 0, 0, PLAY_OWN).outcome);
     cut_a_leader_off_from_the_system();
     assert_int_not_equal(0, command(HUNT_PAUSE, false)->missing_count);
@@ -588,17 +517,6 @@ TEST(a_recovery_does_not_reopen_a_range_that_has_ended_without_the_pause)
     assert_held_only_where_paused_in_time();
 }
 
-/* A range whose leader has yet to hear of the rise would log such a pause at the old level. */
-TEST(a_pause_from_level_13_does_not_lapse)
-{
-    const int64_t end_ms = begin_closing(LEVEL_LATE_PAUSES - 1);
-    assert_int_equal(STATUS_OK, command(HUNT_PAUSE, false)->status);
-    upgrade();
-    SIM_AWAIT(sim, cluster_level(core(0)) >= LEVEL_LATE_PAUSES, 10000);
-    assert_false(system_hunt(PLAY_HUNT)->pause.may_lapse);
-    assert_not_final_until(end_ms + 8 * EPOCH_MS);
-}
-
 static struct engine_corrected correct(struct correction correction)
 {
     sim_event(sim, sim_leader(sim, 0),
@@ -612,7 +530,7 @@ static struct engine_corrected correct(struct correction correction)
 
 TEST(a_pause_after_the_end_does_not_keep_a_prize_from_being_passed_on)
 {
-    const int64_t end_ms = begin_closing(0);
+    const int64_t end_ms = begin_closing();
     claim_prize(0, 2, 2);
     const uint64_t as_of = play_answer(&play, &play.sent[1])->hlc;
     run_until_ms(end_ms);

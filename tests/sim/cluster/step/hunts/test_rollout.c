@@ -1,6 +1,5 @@
 /* tests/sim/cluster/step/hunts/test_rollout.c -- Large hunts and many ranges: the pace of a
- * rollout, its deadlines, and the memory that it leaves in use. The tests of the two-phase commit
- * run at its level. */
+ * rollout, and the memory that it leaves in use. */
 #include "cluster/raft/group_internal.h"
 #include "cluster/step/hunts/learning.h"
 #include "cluster/step/state.h"
@@ -8,28 +7,6 @@
 #include "tests/sim/lib/scenario.h"
 
 #define EPOCH_MS 1000
-
-static uint32_t level; /* that the nodes support; 0: the newest */
-
-static int two_phase(void **state)
-{
-    (void)state;
-    level = SIM_TWO_PHASE;
-    return 0;
-}
-
-static int newest_level(void **state)
-{
-    (void)state;
-    level = 0;
-    return 0;
-}
-
-static void set_level(void)
-{
-    for (uint32_t node = 0; node < sim->count; node++)
-        sim->nodes[node].knows = level;
-}
 
 /* Every treasure has a hint of the maximum length. */
 static struct definition *hunt_new(uint32_t number, uint16_t treasures)
@@ -58,7 +35,6 @@ static void begin(uint32_t nodes, uint32_t ranges, uint32_t learn_bytes)
     memset(&play, 0, sizeof play);
     sim_init_empty(sim, nodes, ranges, EPOCH_MS);
     sim->caps.learn_bytes = learn_bytes;
-    set_level();
     sim_found(sim, nodes);
     sim_settle(sim);
 }
@@ -118,9 +94,6 @@ TEST(a_node_keeps_one_copy_from_its_log_its_snapshots_or_its_leaders)
     play_fini(&play);
 }
 
-TEST_AGAIN(a_node_keeps_one_copy_from_its_log_its_snapshots_or_its_leaders, two_phase,
-           newest_level);
-
 static uint32_t count_learning(void)
 {
     uint32_t count = 0;
@@ -144,8 +117,6 @@ TEST(a_rollout_waits_for_the_disk_with_one_window_in_flight)
     assert_int_equal(STATUS_OK, sim->defined.status);
     play_fini(&play);
 }
-
-TEST_AGAIN(a_rollout_waits_for_the_disk_with_one_window_in_flight, two_phase, newest_level);
 
 /* Runs on a disk that completes its writes every `write_ms`. Returns the most records in flight. */
 static uint32_t run_on_disk(uint32_t write_ms, uint32_t writes)
@@ -178,58 +149,6 @@ TEST(the_window_grows_on_a_fast_disk_and_shrinks_on_a_slow_one)
     play_fini(&play);
 }
 
-/* Starts a rollout to 16 ranges, one at a time, on a disk that completes a write every `write_ms`.
- * A claim arrives after `claim_ms`. Returns the time until the reply. */
-static uint32_t roll_out_slowly(uint32_t write_ms, uint32_t claim_ms)
-{
-    begin(1, 16, 1);
-    play_define(&play, hunt_new(0, 1));
-    sim_run(sim, 2 * EPOCH_MS);
-    start_rollout(1, 1);
-    while (count_learning() == 0)
-        sim_run(sim, 1);
-    struct action claim = {.kind = ACTION_CLAIM, .seq = 1};
-    while (hash_range(hash_player(&claim.player), 16) != 0)
-        claim.player.bytes[0]++;
-    uint32_t ms = 1;
-    for (; sim->defined_count == 1; ms++) {
-        assert_true(ms < 2 * PROMISES_MS_MAX);
-        sim->nodes[0].stuck = ms % write_ms != 0;
-        if (ms == claim_ms)
-            sim_send(sim, 0, 1000, &claim, 1);
-        sim_run(sim, 1);
-    }
-    sim->nodes[0].stuck = false;
-    return ms;
-}
-
-TEST_WITH(a_slow_rollout_gets_more_time_while_it_makes_progress, two_phase, newest_level)
-{
-    assert_true(roll_out_slowly(500, 0) > PROMISES_PATIENCE_MS + 2000);
-    assert_int_equal(STATUS_OK, sim->defined.status);
-    play_fini(&play);
-}
-
-TEST_WITH(a_slow_rollout_is_cancelled_when_it_holds_up_a_claim, two_phase, newest_level)
-{
-    assert_in_range(roll_out_slowly(500, 5200), 5200, 6200);
-    assert_int_equal(STATUS_NOT_FOUND, sim->defined.status);
-    assert_in_range(sim->defined.missing_count, 1, 15);
-    assert_non_null(strstr(sim->warning, "cancelled version 1 of hunt h1"));
-    assert_non_null(strstr(sim->warning, "it delays claims"));
-    sim_run(sim, 200);
-    assert_int_equal(OUTCOME_FOUND, sim_result(sim, 1000, 0)->outcome);
-    play_fini(&play);
-}
-
-TEST_WITH(a_slow_rollout_is_cancelled_after_a_minute, two_phase, newest_level)
-{
-    assert_in_range(roll_out_slowly(4500, 0), PROMISES_MS_MAX, PROMISES_MS_MAX + 4600);
-    assert_int_equal(STATUS_NOT_FOUND, sim->defined.status);
-    assert_non_null(strstr(sim->warning, "it takes too long"));
-    play_fini(&play);
-}
-
 TEST(the_most_hunts_can_be_published_at_once_to_the_most_ranges)
 {
     begin(1, RANGES_MAX, 0);
@@ -247,8 +166,6 @@ TEST(the_most_hunts_can_be_published_at_once_to_the_most_ranges)
     play_fini(&play);
 }
 
-TEST_AGAIN(the_most_hunts_can_be_published_at_once_to_the_most_ranges, two_phase, newest_level);
-
 static void move_a_range_leader_away(uint32_t trip_ms)
 {
     uint32_t range = 0;
@@ -261,15 +178,13 @@ static void move_a_range_leader_away(uint32_t trip_ms)
         sim->trips_ms[node][far] = sim->trips_ms[far][node] = node != far ? trip_ms : 0;
 }
 
-/* One leader is two epochs away, so its promises are out of date once they are applied.
- * Each hunt gets its next version as soon as the last is decided. */
+/* One leader is two epochs away. Each hunt gets its next version as soon as the last is decided. */
 static void claim_during_endless_rollouts(uint32_t hunts)
 {
     enum { RANGES = 6, TRIP_MS = 200, ROUNDS = 5, WAIT_MS_MAX = 4000 };
     memset(&play, 0, sizeof play);
     sim_init_empty(sim, 3, RANGES, TRIP_MS / 2);
     sim->round_trip_ms = TRIP_MS;
-    set_level();
     sim_found(sim, 3);
     play_begin(&play, play_hunt(1));
     for (uint32_t i = 1; i <= hunts; i++)
@@ -294,7 +209,6 @@ static void claim_during_endless_rollouts(uint32_t hunts)
     }
     for (uint32_t i = 1; i <= hunts; i++)
         assert_true(hunt_newest_active(system_state_hunt(system, i))->version > ROUNDS);
-    assert_null(strstr(sim->warning, "cancelled"));
     play_fini(&play);
 }
 
@@ -303,79 +217,7 @@ TEST(consecutive_rollouts_do_not_starve_claims)
     claim_during_endless_rollouts(1);
 }
 
-TEST_AGAIN(consecutive_rollouts_do_not_starve_claims, two_phase, newest_level);
-
 TEST(overlapping_rollouts_starve_neither_claims_nor_each_other)
 {
     claim_during_endless_rollouts(5);
-}
-
-TEST_AGAIN(overlapping_rollouts_starve_neither_claims_nor_each_other, two_phase, newest_level);
-
-static enum sim_fate lose_promises(const struct message *message)
-{
-    return message->kind == MESSAGE_LEARNED ? SIM_LOST : SIM_ARRIVES;
-}
-
-/* Runs until a range is led by a node with, or without, a replica of the system group, other than
- * that group's leader. Returns the range. */
-static uint32_t await_range_leader(bool has_system_replica)
-{
-    for (uint32_t ms = 0;; ms += 1000) {
-        assert_true(ms < PLAY_GROWN_MS);
-        sim_run(sim, 1000);
-        for (uint32_t range = 0; range < sim->settings.ranges; range++) {
-            const uint32_t node = sim_leader(sim, range);
-            if (node != SIM_NO_NODE && node != sim_leader(sim, GROUP_SYSTEM) &&
-                (core(node)->system_replica != NULL) == has_system_replica)
-                return range;
-        }
-    }
-}
-
-/* Stops a range's leader while an undecided version holds up a claim there. Asserts that it hands
- * over and finishes within two seconds, and returns the claim's outcome. */
-static enum outcome stop_during_rollout(bool has_system_replica, bool gets_decided)
-{
-    memset(&play, 0, sizeof play);
-    sim_init_empty(sim, 5, PLAY_RANGES_MAX, EPOCH_MS);
-    sim->settings.founding_replicas = 3;
-    sim->spread_after_ms = SPREAD_AFTER_MS;
-    set_level();
-    sim_found(sim, 1);
-    play_begin(&play, play_hunt(1));
-    play_grow(&play, 5);
-    sim_run(sim, 10000);
-    const uint32_t range = await_range_leader(has_system_replica), node = sim_leader(sim, range);
-    sim->fate = lose_promises;
-    start_rollout(1, 1);
-    sim_run(sim, 5 * EPOCH_MS / 2);
-    const struct play_sent *sent = play_claim(&play, range, 0, PLAY_OWN);
-    sim_run(sim, 100);
-    assert_null(sim_result(sim, sent->request_id, 0));
-
-    sim_event(sim, node, &(struct cluster_event){.kind = EVENT_STOP});
-    if (gets_decided)
-        sim->fate = NULL;
-    sim_run(sim, 2000);
-    assert_false(cluster_busy(core(node)));
-    assert_int_not_equal(node, sim_leader(sim, range));
-    assert_int_not_equal(SIM_NO_NODE, sim_leader(sim, range));
-    const enum outcome outcome = play_answer(&play, sent)->outcome;
-    play_fini(&play);
-    return outcome;
-}
-
-TEST_WITH(a_stopping_leader_answers_held_claims_once_the_version_is_decided, two_phase,
-          newest_level)
-{
-    assert_int_equal(OUTCOME_FOUND, stop_during_rollout(true, true));
-    assert_int_equal(OUTCOME_FOUND, stop_during_rollout(false, true));
-}
-
-TEST_WITH(a_stopping_leader_hands_over_although_the_version_stays_undecided, two_phase,
-          newest_level)
-{
-    assert_int_equal(OUTCOME_UNAVAILABLE, stop_during_rollout(true, false));
-    assert_int_equal(OUTCOME_UNAVAILABLE, stop_during_rollout(false, false));
 }

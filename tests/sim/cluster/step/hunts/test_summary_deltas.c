@@ -234,7 +234,6 @@ static void assert_idle_epoch_is_free(void)
 
 struct cluster_shape {
     uint32_t ranges, hunts, players;
-    uint32_t level; /* 0: the newest */
     uint32_t snapshot_bytes;
     uint32_t epoch_work;
 };
@@ -250,8 +249,6 @@ static void begin_with(struct cluster_shape shape)
     sim->caps.epoch_work = shape.epoch_work;
     sim->replied = ignore;
     sim->fate = count;
-    for (uint32_t node = 0; node < NODES; node++)
-        sim->nodes[node].knows = shape.level;
     sim_found(sim, 3);
     sim_settle(sim);
     roster_add(&play, 3, 0);
@@ -483,28 +480,6 @@ TEST(a_node_that_joins_late_gets_each_range_in_full_at_most_twice)
     assert_in_range(traffic.summaries - traffic.deltas, 1, 2 * RANGES);
     roster_await_stable(&play);
     play_epochs(2);
-    assert_idle_epoch_is_free();
-    end();
-}
-
-TEST(deltas_start_when_the_level_rises)
-{
-    struct cluster_shape shape = SMALL;
-    shape.level = LEVEL_SUMMARY_DIGESTS - 1;
-    begin_with(shape);
-    sim->level_wait_ms = 5 * EPOCH_MS;
-    for (uint32_t node = 0; node < LATE; node++) {
-        sim->nodes[node].knows = 0;
-        sim_restart(sim, node);
-    }
-    sim_run(sim, 1500);
-    sim_settle(sim);
-    assert_int_equal(cluster_level(core(0)), shape.level);
-    play_epochs(1);
-    assert_true(traffic.summaries > 0);
-    assert_int_equal(traffic.deltas + traffic.pulls_with_base, 0);
-    assert_in_range(most_encoded(), 1, SECTION_BYTES_MAX);
-    play_epochs(8);
     assert_idle_epoch_is_free();
     end();
 }
