@@ -14,6 +14,7 @@
 
 #include <jansson.h>
 
+#include "tests/lib/environment.h"
 #include "tests/lib/process.h"
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_load.h"
@@ -344,7 +345,8 @@ TEST(a_store_without_descriptors_does_not_blame_the_disk)
 
 /* --- All at once ------------------------------------------------------------------------------ */
 
-/* Runs cairn-attack at full speed: every request must be rejected correctly. */
+/* Every request must be rejected correctly. CAIRN_ATTACK_RATE: requests per second, or 0 for full
+ * speed, which is the default. */
 TEST(every_request_of_cairn_attack_is_rejected_as_expected)
 {
     struct test *test = *state;
@@ -354,8 +356,9 @@ TEST(every_request_of_cairn_attack_is_rejected_as_expected)
     /* Long enough for the largest body on a busy machine, but shorter than the attack. */
     start(test, "limits.request_ms=8000");
     (void)snprintf(command, sizeof command,
-                   "'%s/cairn-attack' --target http://127.0.0.1:%u --seconds 11 --rate 0 --json",
-                   folder != NULL ? folder : "build/release/bin", (unsigned)test->process.port);
+                   "'%s/cairn-attack' --target http://127.0.0.1:%u --seconds 11 --rate %u --json",
+                   folder != NULL ? folder : "build/release/bin", (unsigned)test->process.port,
+                   (unsigned)environment_number("CAIRN_ATTACK_RATE", 0));
     FILE *attack = popen(command, "r");
     assert_non_null(attack);
     while (fgets(line, sizeof line, attack) == NULL && !feof(attack))

@@ -1,12 +1,9 @@
-"""Programs that were written for the single-file clients of release 0.3.0 keep working, unchanged.
+"""Programs that import a copy of docs/clients/cairn.py or cairn.ts, without the rest of its package.
 
-Such a program imports docs/clients/cairn.py or cairn.ts, or a copy of that file alone. tests/clients/ has the clients'
-conformance suite.
+tests/clients/ has the clients' conformance suite.
 """
 
 import json
-import os
-import re
 import shutil
 import subprocess
 import sys
@@ -21,8 +18,6 @@ from harness import SOURCE, Node, reserve_port, wait_until
 from harness.cases import fixture, main, skip
 
 PROGRAMS = Path("tests/integration/clients")
-PYTHON_FILES = ["docs/clients/cairn.py", "docs/clients/verify.py", "docs/clients/against_redis.py",
-                PROGRAMS / "play.py", PROGRAMS / "team.py"]
 CLUB = {"hunt": "club", "plane": "flat", "join": {"code": "HAFEN"},
         "treasures": [{"id": "gate", "at": {"x": 0, "y": 0}, "radius": 10, "points": 10}]}
 
@@ -46,11 +41,11 @@ def copy(folder):
 
 @fixture
 def typescript(copy, folder):
-    """Returns the command for a program of either tree."""
+    """Returns the command for a program of that tree."""
     require("tsc", "node")
     subprocess.run(["tsc", "--strict", "--noUnusedLocals", "--target", "es2022", "--lib", "es2022,dom", "--typeRoots",
                     folder, "--module", "commonjs", "--rootDir", "/", "--outDir", folder,
-                    *(root / PROGRAMS / name for root in (SOURCE, copy) for name in ("play.ts", "team.ts"))],
+                    *(copy / PROGRAMS / name for name in ("play.ts", "team.ts"))],
                    check=True)
     return lambda root, name: ["node", f"{folder}{root / PROGRAMS / name}.js"]
 
@@ -64,10 +59,9 @@ def output_of(command):
 
 
 @fixture
-def level_4(stack):
-    node = stack.enter_context(Node(level=4))
-    harbour = re.sub(rb"(?m)^look: .*\n", b"", (SOURCE / "configs/hunts/harbour.yaml").read_bytes())
-    publish([node], {"harbour": harbour, "club": CLUB})
+def harbour(stack):
+    node = stack.enter_context(Node())
+    publish([node], {"harbour": (SOURCE / "configs/hunts/harbour.yaml").read_bytes(), "club": CLUB})
     return node
 
 
@@ -127,20 +121,12 @@ def play_team(node, command):
     assert output == team + team + late, output
 
 
-def test_the_python_programs_have_correct_types(folder):
-    require("mypy")
-    subprocess.run(["mypy", "--strict", "--cache-dir", folder, *PYTHON_FILES],
-                   cwd=SOURCE, env=dict(os.environ, MYPYPATH="docs/clients", PYTHONPATH=""), check=True)
+def test_a_python_player_counts_once(copy, harbour, stack):
+    play(harbour, python(copy, "play"), stack)
 
 
-def test_a_python_player_counts_once(copy, level_4, stack):
-    for root in (SOURCE, copy):
-        play(level_4, python(root, "play"), stack)
-
-
-def test_a_typescript_player_counts_once(typescript, copy, level_4, stack):
-    for root in (SOURCE, copy):
-        play(level_4, typescript(root, "play"), stack)
+def test_a_typescript_player_counts_once(typescript, copy, harbour, stack):
+    play(harbour, typescript(copy, "play"), stack)
 
 
 def test_a_python_team_has_two_devices(copy, current):

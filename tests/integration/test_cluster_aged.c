@@ -14,7 +14,7 @@ static struct fleet *start_under_load(void **state)
 {
     struct fleet *fleet = *state;
     if (fleet->count == 0)
-        aged_build(fleet, AGED_REPLACED_NODE);
+        aged_build(fleet);
     aged_reset(fleet);
     fleet_wait_all_ready(fleet);
     fleet_begin_load(fleet, PLAY_MS);

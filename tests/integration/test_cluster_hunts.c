@@ -124,6 +124,7 @@ TEST(a_version_uploaded_at_any_node_becomes_active_in_the_same_epoch_everywhere)
         while (find_well(trio, &versions) <= versions.from[i]) {
             if (process_now_ms() - start > PROCESS_WAIT_MS)
                 fail_msg("version %u never begins", i + 1);
+            process_pause();
         }
     }
     wait_until_all_say_the_same_of_hunts(trio);

@@ -163,6 +163,7 @@ static void wait_for_state(struct trio *trio, uint32_t at, uint32_t number, cons
             assert_int_equal(json_integer_value(json_object_get(member, "leads")), 0);
         json_decref(page);
         assert_true(process_now_ms() < until);
+        process_pause();
     }
 }
 
@@ -180,6 +181,7 @@ static void wait_for_clock_offset(struct trio *trio, uint32_t at, uint32_t numbe
             assert_in_range(json_integer_value(offset) + CLOCK_OFF_US, 0, 2 * CLOCK_OFF_US);
         json_decref(page);
         assert_true(process_now_ms() < until);
+        process_pause();
     }
 }
 
@@ -205,8 +207,10 @@ static void await_leaderless(const struct process *process, double ranges)
     const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
     struct link link;
     link_init(&link);
-    while (state_metric(&link, process, "cairn_ranges_without_leader") != ranges)
+    while (state_metric(&link, process, "cairn_ranges_without_leader") != ranges) {
         assert_true(process_now_ms() < until);
+        process_pause();
+    }
     link_fini(&link);
 }
 
@@ -228,13 +232,12 @@ TEST(a_node_without_a_quorum_names_the_nodes_that_its_ranges_wait_for)
         if (process_now_ms() > until)
             fail_msg("it says %s", json_dumps(ready, 0));
         json_decref(ready);
+        process_pause();
     }
-    while (process_count_said(&trio->nodes.list[0], text) == 0)
-        assert_true(process_now_ms() < until);
+    process_await_said(&trio->nodes.list[0], text);
     await_leaderless(&trio->nodes.list[0], 8);
     start_again(trio, 1);
     process_wait_ready(&trio->nodes.list[1]);
     await_leaderless(&trio->nodes.list[0], 0);
-    while (process_count_said(&trio->nodes.list[0], "this is over") == 0)
-        assert_true(process_now_ms() < until + PROCESS_WAIT_MS);
+    process_await_said(&trio->nodes.list[0], "this is over");
 }

@@ -1,15 +1,18 @@
 /* One of three nodes is suspended or stopped gracefully under load, also while many players at all
- * nodes claim a treasure with a supply of three. */
+ * nodes claim a treasure with a supply of three.
+ *
+ * CAIRN_PAUSES: how often a node is suspended in each case. */
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "tests/lib/environment.h"
 #include "tests/lib/process_gold.h"
 #include "tests/lib/process_trio.h"
 #include "tests/lib/test.h"
 
-#define ROUNDS 3
+#define ROUNDS environment_number("CAIRN_PAUSES", 3)
 
 /* Longer than any election, and than the timeout of a silent link. */
 #define PAUSED_MS 4000
@@ -24,9 +27,11 @@ TEST(a_suspended_node_resumes_and_no_claim_is_lost_or_duplicated)
 {
     struct trio *trio = *state;
     trio_begin(trio);
-    const uint32_t first = (uint32_t)rng_below(&trio->rng, CLUSTER_NODES);
+    uint32_t first = (uint32_t)rng_below(&trio->rng, CLUSTER_NODES);
+    for (uint32_t i = 1; i < CLUSTER_NODES && nodes_led(&trio->nodes, first) == 0; i++)
+        first = (first + 1) % CLUSTER_NODES;
     for (uint32_t round = 0; round < ROUNDS; round++) {
-        /* Each in turn: at least one of them leads. */
+        /* Each in turn, beginning with one that leads. */
         const struct process *paused = &trio->nodes.list[(first + round) % CLUSTER_NODES];
         trio_run(trio, rng_below(&trio->rng, 1000));
         process_signal(paused, SIGSTOP);

@@ -360,6 +360,7 @@ static void lose_one(struct stage *stage, uint32_t lost)
         if (process_now_ms() - begun > MOVED_MS)
             fail_msg("replicas of %s are not elsewhere; %s said: %s", stage->nodes[lost].name,
                      stage->nodes[observer].name, process_said(&stage->nodes[observer]));
+        process_pause();
     }
     print_message("%u times asked while replicas moved\n", turn);
 }
@@ -396,6 +397,7 @@ static void await_loss(struct stage *stage, uint32_t node, const char *target)
             fail_msg("%s tells of no loss, but says %s", stage->nodes[node].name,
                      json_dumps(json, 0));
         json_decref(json);
+        process_pause();
     }
 }
 

@@ -42,18 +42,14 @@ static void stops(struct process *process)
     assert_int_equal(process_wait(process, PROCESS_WAIT_MS), 0);
 }
 
-/* From level 3 on each node would get its share. */
-static const char *const older[] = {"--set=cluster.level=2", NULL};
-
 static const char *const nobody_named[] = {"--set=cluster.join=[]", NULL};
 
-TEST(a_fourth_node_without_replicas_rejoins_after_each_restart)
+TEST(a_node_without_the_system_group_rejoins_after_each_restart)
 {
     struct nodes nodes;
     struct process fourth;
     char joins[PROCESS_PATH_BYTES + 16];
     nodes_init(&nodes);
-    nodes.arguments = older;
     nodes_grow(&nodes);
     (void)snprintf(joins, sizeof joins, "{ join: ['%s'] }", nodes.list[0].peer);
     process_init_as(&fourth, "n4", joins);
@@ -66,7 +62,7 @@ TEST(a_fourth_node_without_replicas_rejoins_after_each_restart)
     process_kill(&nodes.list[0]);
     process_kill(&fourth);
     comes_back(&fourth, NULL, 4);
-    /* It holds no replica, so it fetched the cluster's state at every start. */
+    /* It has no replica of the system group, so it fetched the cluster's state at every start. */
     assert_int_equal(process_count_said(&fourth, JOINED), 4);
     process_fini(&fourth);
     nodes_fini(&nodes);

@@ -56,7 +56,7 @@ static bool misses_two(struct fleet *fleet)
 TEST(the_level_is_not_raised_without_nodes_that_a_quorum_needs)
 {
     struct fleet *fleet = *state;
-    fleet_found(fleet, 4, SETTINGS ", level: 5");
+    fleet_found(fleet, 4, SETTINGS ", level: 14");
     fleet_await(fleet, "balance", fleet_is_balanced);
     process_kill(&fleet->list[2]);
     process_kill(&fleet->list[3]);

@@ -1,7 +1,4 @@
-"""What a team sees of the organiser's decisions, at every node of a real cluster. unit_routes_decisions has the rules.
-
-    test_decisions.py           with this build
-    test_decisions.py CAIRND    during a rolling upgrade from that program, of release 0.5.0
+"""What a team sees of the organiser's decisions, at each node of a real cluster. unit_routes_decisions has the rules.
 """
 
 from collections.abc import Sequence
@@ -9,10 +6,9 @@ from contextlib import ExitStack
 from typing import NamedTuple
 
 from harness import Cluster, Node, cairnctl, run, wait_until
-from harness.cases import ARGUMENTS, main, only_if
+from harness.cases import main
 from harness.photos import Phone, join, new_body
 from integration.access import ADMIN, Hunt, ask
-from integration.upgrades import has_risen, upgrade
 
 CODE = "SAFARI2345678901"
 TREASURES = [{"id": "lion", "photo": True, "points": 10}, {"id": "zebra", "photo": True, "points": 10},
@@ -26,8 +22,8 @@ class Decision(NamedTuple):
     reason: str | None = None
 
 
-def start(stack: ExitStack, folder: str, **options: str) -> Hunt:
-    cluster = Cluster(3, token=ADMIN, config={"photos.store": folder}, **options)
+def start(stack: ExitStack, folder: str) -> Hunt:
+    cluster = Cluster(3, token=ADMIN, config={"photos.store": folder})
     nodes = stack.enter_context(cluster).wait_replicated()
     return Hunt(nodes, "zoo").publish(join={"code": CODE}, treasures=TREASURES)
 
@@ -48,7 +44,6 @@ def shown_in_events(node: Node) -> dict[str, bool]:
     return {event["reason"]: event.get("show_reason", False) for event in events}
 
 
-@only_if(not ARGUMENTS)
 def test_decisions_about_photos_reach_the_team_at_any_node_and_survive_a_restore(stack: ExitStack, folder: str) -> None:
     nodes = start(stack, folder).nodes
     phone = join(nodes[0], "zoo", CODE, "Owls")
@@ -80,32 +75,6 @@ def test_decisions_about_photos_reach_the_team_at_any_node_and_survive_a_restore
         node.kill()
     nodes[0].restore(backup)
     assert_everywhere(nodes[:1], phone, expected)
-
-
-@only_if(ARGUMENTS)
-def test_reasons_are_shown_only_after_the_upgrade_and_earlier_ones_stay_private(stack: ExitStack, folder: str) -> None:
-    nodes = start(stack, folder, program=ARGUMENTS[0]).nodes
-    phone = join(nodes[0], "zoo", CODE, "Owls")
-    target = f"/v1/hunts/zoo/players/{phone.player}/adjustments/"
-    shown = {"points": 9, "reason": "Well done", "show_reason": True}
-    earlier: list[Decision] = []
-    for count, node in enumerate(nodes):
-        for other in nodes:
-            ask(other, ADMIN, "PUT", target + "shown", shown, 501 if other in nodes[:count] else 400)
-        ask(node, ADMIN, "PUT", target + node.name, {"points": count + 1, "reason": "private"})
-        earlier.insert(0, Decision("adjusted", count + 1))
-        for other in nodes:
-            # The range's leader writes the page, so it has none while that is of the earlier release.
-            assert (got := decisions(other, phone)) in ([], earlier), (other.name, got)
-            wait_until("the events", lambda: shown_in_events(other) == {"private": False})
-        upgrade(node)
-        check = ask(node, None, "POST", "/v1/hunts/zoo/name-check", {"code": CODE, "name": "owls"}).value
-        assert check == {"taken": True}, (node.name, check)
-    assert_everywhere(nodes, phone, earlier)
-    wait_until("the level", lambda: ask(nodes[0], ADMIN, "POST", "/v1/cluster/level/raise", status=None)
-               and all(map(has_risen, nodes)))
-    ask(nodes[1], ADMIN, "PUT", target + "shown", shown)
-    assert_everywhere(nodes, phone, [Decision("adjusted", 9, reason="Well done"), *earlier])
 
 
 if __name__ == "__main__":

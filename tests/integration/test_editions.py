@@ -5,12 +5,13 @@ import json
 import uuid
 from collections.abc import Sequence
 from contextlib import ExitStack
+from typing import Any
 
 from harness import Cluster, Node, insist, send, wait_until
 from harness.cases import fixture, main, needs
 from integration.backups import replay
-from integration.upgrades import has_risen
 from integration.what_if import backup_of, judge, write
+from stored.answers import STORED
 
 PLAYERS = (str(uuid.UUID(int=number, version=4)) for number in itertools.count(1))
 LIGATURE = "\ufdfa"  # the costliest character to compare
@@ -73,21 +74,26 @@ def assert_edition(node: Node, name: str, expected: list[str]) -> None:
     assert [one["id"] for one in page["open"] if "input" in one] == (["steps"] if expected != FIRST else []), page
 
 
+def restore(stack: ExitStack, sample: str, **options: Any) -> Node:
+    """The sample's hunt `party` was created at the sample's level, and nobody has played it."""
+    node = Node(**options)
+    stack.callback(node.close)
+    node.run_once("--restore", f"{STORED}/{sample}/backup.cairn")
+    node.open()
+    return node
+
+
 @fixture
 def node(stack: ExitStack, folder: str) -> Node:
-    return stack.enter_context(Node(level=12, config={"archive.directory": folder}))
+    return restore(stack, "twelfth_level", config={"archive.directory": folder})
 
 
 def test_a_hunt_keeps_its_edition_when_the_level_rises(node: Node) -> None:
-    assert_drafts(node, "old", FIRST)
-    publish(node, quiz("old"))
-    assert_edition(node, "old", FIRST)
-    insist(node, "POST", "/v1/cluster/level/raise", status=200)
-    wait_until("the newest level", lambda: has_risen(node))
+    assert_drafts(node, "party", FIRST)
     assert_drafts(node, "new", THIRD)
-    for hunt in (quiz("old", ["Rome", "Roma"]), quiz("new"), {**quiz("new"), "closes_at": "2099-01-01T00:00:00Z"}):
+    for hunt in (quiz("party", ["Rome", "Roma"]), quiz("new"), {**quiz("new"), "closes_at": "2099-01-01T00:00:00Z"}):
         publish(node, hunt)
-    assert_edition(node, "old", FIRST)
+    assert_edition(node, "party", FIRST)
     assert_edition(node, "new", THIRD)
 
 
@@ -96,7 +102,7 @@ def test_replays_and_what_ifs_use_each_hunts_edition(node: Node, folder: str) ->
     backup = backup_of(node, "both.cairn")
     report = replay(backup, folder)
     assert report["equal"] and report["whole"], report
-    for name in ("old", "new"):
+    for name in ("party", "new"):
         report = judge(backup, write(node, "same.json", json.dumps(quiz(name))), folder)
         assert report["changed"] == 0, report
 
@@ -106,22 +112,18 @@ def test_editions_survive_a_restore_and_a_new_run_gets_the_newest(node: Node) ->
     backup = backup_of(node, "restored.cairn")
     del node.config["archive.directory"]
     node.restore(backup)
-    assert_edition(node, "old", FIRST)
+    assert_edition(node, "party", FIRST)
     assert_edition(node, "new", THIRD)
-    rerun = send(node, "POST", "/v1/hunts/old/runs", [("If-Match", "*")], b"")
+    rerun = send(node, "POST", "/v1/hunts/party/runs", [("If-Match", "*")], b"")
     assert rerun.status == 200, rerun.body
     await_epoch(node, int(json.loads(rerun.body)["active_from_epoch"]))
-    assert_edition(node, "old", THIRD)
+    assert_edition(node, "party", THIRD)
 
 
-def test_a_hunt_of_level_13_keeps_the_second_edition() -> None:
-    with Node(level=13) as node:
-        publish(node, quiz("old"))
-        assert_edition(node, "old", SECOND)
-        insist(node, "POST", "/v1/cluster/level/raise", status=200)
-        wait_until("the newest level", lambda: has_risen(node))
-        publish(node, quiz("old", ["Rome", "Roma"]))
-        assert_edition(node, "old", SECOND)
+def test_a_hunt_of_level_13_keeps_the_second_edition(stack: ExitStack) -> None:
+    node = restore(stack, "thirteenth_level")
+    publish(node, quiz("party"))
+    assert_edition(node, "party", SECOND)
 
 
 @fixture

@@ -1,6 +1,6 @@
-"""Level 10 on three real nodes: titles, typed answers, routes and late claims, and who may see what.
+"""Titles, typed answers, routes and late claims on three real nodes, and who may see what.
 
-The cluster is founded at level 9. One of its nodes has HTTP worker threads.
+One of the nodes has HTTP worker threads.
 """
 
 import csv
@@ -103,27 +103,14 @@ def publish(nodes, hunt):
 
 
 def start_cluster(stack):
-    cluster = stack.enter_context(Cluster(2, new_node=GameNode, epoch_ms=EPOCH_MS, level=9, threads=0))
+    cluster = stack.enter_context(Cluster(2, new_node=GameNode, epoch_ms=EPOCH_MS, threads=0))
     cluster.add(threads=3)
     return cluster.wait_replicated()
 
 
-def raise_level(nodes):
-    nodes[0].ok("POST", "cluster/level/raise")
-    for node in nodes:
-        wait_until("level 10", lambda: node.ok("GET", "cluster/level")["level"] >= 10)
-
-
 @fixture
-def level_9(stack):
+def nodes(stack):
     return start_cluster(stack)
-
-
-@fixture
-def nodes(level_9):
-    if level_9[0].ok("GET", "cluster/level")["level"] == 9:
-        raise_level(level_9)
-    return level_9
 
 
 @fixture
@@ -132,25 +119,13 @@ def kept():
     return SimpleNamespace()
 
 
-# --- The level
+# --- Stale state
 
 PLAIN = [{"id": "a", **at(0), "points": 1}, {"id": "b", **at(100), "points": 1}]
-NEW_HUNT_KEYS = [
-    {"language": "fr"},
-    {"look": {"colour": "#c8102e"}},
-    {"map": {"tiles": True}, "plane": "geo", "treasures": [{"id": "a", "code": "K7QXM2PLRA", "points": 1}]},
-    {"join": {"code": "K7QXM2PLRA", "rename": False}},
-    {"closes_at": "2090-01-01T00:00:00Z", "late_ms": 1000},
-    {"route": {"order": "shuffle", "stations": ["a", "b"]}},
-    {"treasures": [{**one, "one_of": "either"} for one in PLAIN]},
-    *({"treasures": [{**PLAIN[0], **key}]} for key in (
-        {"title": "A"}, {"question": "A?"}, {"picture": PICTURE}, {"answers": ["a"]},
-        {"area": {"at": {"x": 20, "y": 0}, "radius": 50}})),
-]
 
 
 def test_a_node_that_may_be_behind_rejects_nothing_for_good(stack):
-    """The level may have risen, and the hunt may have been created again on another plane."""
+    """The hunt may have been created again on another plane."""
     def status(method, target, body=None):
         data = body and json.dumps(body).encode()
         return send(nodes[0], method, "/v1/hunts/old" + target, [("Content-Type", "application/json")], data).status
@@ -159,32 +134,7 @@ def test_a_node_that_may_be_behind_rejects_nothing_for_good(stack):
     publish(nodes, {"hunt": "old", "treasures": PLAIN})
     for node in nodes[1:]:
         node.kill()
-    for place in ({"treasure": "a", "answer": "a"}, {"lat": 1, "lon": 1}):
-        wait_until("503", lambda: status("POST", "/claims", {"claims": [claim(new_player(), 1, **place)]}) == 503)
-    # The node trusts its view of the level for one second after it was last current, which can end a little later.
-    wait_until("503", lambda: status("GET", "/organiser") == 503)
-
-
-def test_new_keys_and_answers_wait_for_level_10(level_9):
-    nodes = level_9
-    hunts = [{"hunt": "old", "plane": "flat", "treasures": PLAIN, **keys} for keys in NEW_HUNT_KEYS]
-    for number, hunt in enumerate(hunts):
-        status, problem = nodes[number % 3].ask("PUT", "/v1/hunts/old", hunt)
-        assert (status, problem["code"]) == (501, "not_supported"), (hunt, problem)
-    publish(nodes, {"hunt": "old", "treasures": PLAIN})
-    player = new_player()
-    claims = {"claims": [claim(player, 1, x=0, y=0), claim(player, 2, treasure="a", answer="a")]}
-    for node in nodes:
-        status, problem = node.ask("POST", "/v1/hunts/old/claims", claims)
-        assert (status, problem["code"], problem["field"]) == (501, "not_supported", "claims[1].answer"), problem
-    page = nodes[0].page("old", player)
-    assert (page["last_seq"], page["remaining"]) == ("0", 2) and not {"titles", "places"} & set(page), page
-
-    raise_level(nodes)
-    results = nodes[2].ok("POST", "hunts/old/claims", claims)["results"]
-    assert [one["outcome"] for one in results] == ["found", "nothing"], results
-    for number, hunt in enumerate(hunts):
-        nodes[number % 3].ok("PUT", "hunts/new-%d?dry_run=true" % number, {**hunt, "hunt": "new-%d" % number})
+    wait_until("503", lambda: status("POST", "/claims", {"claims": [claim(new_player(), 1, lat=1, lon=1)]}) == 503)
 
 
 # --- Limits

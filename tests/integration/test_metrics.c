@@ -180,6 +180,7 @@ TEST(epochs_are_timed)
     do {
         assert_true(process_now_ms() < until);
         free(after);
+        process_pause();
         after = scrape(test);
         /* Two boards may be complete in the same moment, after a pause. */
     } while (grown(before, after, "cairn_epochs_completed_total") < 4 ||

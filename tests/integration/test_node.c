@@ -201,6 +201,7 @@ static void wait_until_open(struct node *node)
 {
     const uint64_t begin = process_now_ms();
     do {
+        process_pause();
         claim(node, 1, 500, 1);
         assert_true(process_now_ms() - begin < PROCESS_WAIT_MS);
     } while (strstr(node->body, "\"not_open\"") != NULL);

@@ -280,15 +280,6 @@ def test_the_output_of_get_changes_nothing_when_published(node):
     assert "route.order: changes which stations are open" in done.stderr, done
 
 
-def test_an_import_without_titles_suits_an_older_cluster():
-    table = "Name,Lat,Lon,Answer\nUn año de café,52.5,13.4,sí\n"
-    with Node(level=9) as node:
-        titled = run(node, "hunts", "import", "-", "--level=10", typed=table).stdout
-        done = run(node, "hunts", "put", "-", typed=titled, code=1)
-        assert "level 10" in done.stderr, done
-        run(node, "hunts", "put", "-", typed=run(node, "hunts", "import", "-", "--no-titles", typed=table).stdout)
-
-
 def test_exactly_max_players_join_after_the_limit_changes():
     with Node(ranges=16) as node:
         put(node, "class", f"join: {{ code: {CODE}, max: 200 }}\n")

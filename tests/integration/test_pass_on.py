@@ -1,6 +1,4 @@
-"""Giving a prize away: `cairnctl pass-on`, grants with `award`, and the list of sold-out claims.
-
-The argument, if any, is the folder with the programs of release 0.5.0."""
+"""Giving a prize away: `cairnctl pass-on`, grants with `award`, and the list of sold-out claims."""
 
 import collections
 import datetime
@@ -11,9 +9,8 @@ import time
 import uuid
 from pathlib import Path
 
-from harness import BIN, Cluster, Node, cairnctl, insist, run, wait_until
-from harness.cases import ARGUMENTS, fixture, main, only_if
-from integration.upgrades import has_risen, upgrade
+from harness import BIN, Cluster, cairnctl, insist, run, wait_until
+from harness.cases import fixture, main
 
 PRIZE = {"id": "cup", "at": {"x": 0, "y": 0}, "radius": 10, "points": 50}
 GATE = {"id": "gate", "at": {"x": 1000, "y": 0}, "radius": 10, "points": 1}
@@ -75,7 +72,7 @@ class Race:
         return insist(self.node, "PUT", f"{self.path}/players/{player}/finds/cup", {"award": True}, status=200,
                       retry=lambda answer: answer.status == 503 or b'"sold_out"' in answer.body).value
 
-    def verify(self, folder, winners, receipts, program="cairnctl"):
+    def verify(self, folder, winners, receipts):
         """Checks the signed list of that many winners, with the receipts of these players and seqs."""
         wait_until("the list of winners", lambda: len(
             self.ask("GET", "/proof").body.split(b"\n\n")[0].splitlines()) == winners)
@@ -83,7 +80,8 @@ class Race:
         for at, path in enumerate(["", *(f"/players/{one}/actions/{seq}" for one, seq in receipts)]):
             files.append(Path(folder, f"proof{at}"))
             files[-1].write_bytes(self.ask("GET", path + "/proof").body)
-        run(program, "verify", *map(str, files), "--key", self.ask("GET", "/proof/key").body.decode().strip(), code=0)
+        key = self.ask("GET", "/proof/key").body.decode().strip()
+        run("cairnctl", "verify", *map(str, files), "--key", key, code=0)
 
     def await_settlement(self):
         wait_until("the settlement", lambda: all(one["outcome"] != "pending" for one in self.finders()))
@@ -143,8 +141,9 @@ def test_after_the_end_a_repeat_finishes_it_and_the_board_becomes_final_again(no
     assert "there is no runner-up" in race.pass_on(third, code=1) and race.holders() == [third]
 
 
-def pass_on_to_a_late_team(race, folder, program="cairnctl"):
-    """The prize has a voucher. It is then given to a team that was not next."""
+def test_a_team_that_found_it_sold_out_gets_the_prize_and_its_voucher_after_the_end(nodes, folder):
+    """It is then given to a team that was not next."""
+    race = Race(nodes[0], "late", 1, voucher=True)
     [cheat], [second], [third, fourth] = race.players, race.come_late(), race.come_late(2)
     race.end()
     shown = race.ctl("first", "cup").stdout
@@ -158,11 +157,7 @@ def pass_on_to_a_late_team(race, folder, program="cairnctl"):
     race.give_once_free(fourth)
     wait_until("the voucher", lambda: race.ask("GET", "/players/" + fourth).value.get("vouchers"))
     assert not race.ask("GET", "/players/" + second).value.get("vouchers")
-    race.verify(folder, 5, [(cheat, 1), (second, 2), (fourth, 2)], program)
-
-
-def test_a_team_that_found_it_sold_out_gets_the_prize_and_its_voucher_after_the_end(nodes, folder):
-    pass_on_to_a_late_team(Race(nodes[0], "late", 1, voucher=True), folder)
+    race.verify(folder, 5, [(cheat, 1), (second, 2), (fourth, 2)])
 
 
 def test_two_commands_that_name_one_runner_up_find_two_heirs(nodes, stack):
@@ -280,39 +275,6 @@ def test_a_unit_that_a_new_claim_or_a_lower_supply_has_taken_is_reported(nodes):
     assert f"a new claim by {rival} has taken the prize" in race.pass_on(first, code=1)
     race.publish(supply=1)
     assert "the supply was lowered" in race.pass_on(second, code=1) and race.holders() == [second, rival]
-
-
-def test_below_level_13_nothing_is_voided(stack):
-    race = Race(stack.enter_context(Node(level=12)), "old", 2)
-    assert "needs cluster level 13" in race.pass_on(race.players[0], code=1)
-    assert race.holders() == race.players[:1]
-
-
-@only_if(ARGUMENTS)
-def test_during_an_upgrade_only_lost_claims_inherit_and_afterwards_the_old_verifier_accepts_gifts(stack, folder):
-    nodes = stack.enter_context(Cluster(3, {"ranges": 4}, program=ARGUMENTS[0] + "/cairnd")).wait_replicated()
-    race = Race(nodes[0], "mixed", 3)
-    [late] = race.come_late()
-    for count, node in enumerate(nodes):
-        race.node = nodes[0]
-        if count < 2:
-            winner, heir = race.players[count:count + 2]
-            assert race.pass_on(winner) == f"passed on to {heir} for 50 points\n"
-        for race.node in nodes:
-            # A new node may forward the request to an old one.
-            statuses = {race.ask("GET", "/treasures/cup/finders?sold_out=true", status=None).status,
-                        race.give(late, None)["status"]}
-            assert statuses <= {400, 501} and (501 in statuses or race.node not in nodes[:count]), (count, statuses)
-            assert count == 0 or "there is no runner-up" in race.pass_on(race.players[2], code=1)
-            assert "level 14" in (done := race.ctl("grant", late, "cup", "--award", code=1)).stderr, done
-        for words, message in ((("hunts", "save", "mixed", folder + "/mixed.zip"), "release 0.6.0"),
-                               (("hunts", "load", "-"), "release 0.6.0"), (("desk", "revoke", "mixed"), "level 14")):
-            assert message in (done := cairnctl(node, *words, code=1)).stderr, done
-        upgrade(node)
-    wait_until("the level",
-               lambda: insist(nodes[0], "POST", "/v1/cluster/level/raise", b"") and all(map(has_risen, nodes)))
-    assert race.sold_out() == [] and race.holders() == race.players[2:], race.finders()
-    pass_on_to_a_late_team(Race(nodes[0], "late", 1, voucher=True), folder, ARGUMENTS[0] + "/cairnctl")
 
 
 if __name__ == "__main__":

@@ -59,7 +59,7 @@ def ask(node, token, method, target, body=None, status=None):
 class Hunts:
     def __init__(self, nodes):
         self.nodes, self.first, self.last = nodes, nodes[0], nodes[-1]
-        described = yaml.safe_load(send(self.first, "GET", "/v1/openapi.yaml").body)
+        described = yaml.load(send(self.first, "GET", "/v1/openapi.yaml").body, yaml.CSafeLoader)
         self.operations = [(method.upper(), path, about) for path, item in described["paths"].items()
                            for method, about in item.items()]
         self.files, self.players, self.tokens = {}, {}, {}

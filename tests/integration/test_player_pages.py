@@ -71,26 +71,14 @@ def instance_of(node, hunt):
     return wait_until("the instance", lambda: node.get("/v1/hunts/%s/info" % hunt)[1].get("instance"))
 
 
-def raise_level(nodes):
-    park.succeed(nodes[0], "POST", "/v1/cluster/level/raise")
-    wait_until("level 8", lambda: all(one.get("/v1/cluster/level")[1]["level"] >= 8 for one in nodes))
-
-
 @fixture
 def leader(stack):
-    return stack.enter_context(Node(level=7, players_max=10000))
+    return stack.enter_context(Node(players_max=10000))
 
 
 @fixture
-def level_7(stack, leader):
+def node(stack, leader):
     return stack.enter_context(Node("n2", join=leader.peer))
-
-
-@fixture
-def node(leader, level_7):
-    if leader.get("/v1/cluster/level")[1]["level"] == 7:
-        raise_level([leader, level_7])
-    return level_7
 
 
 @fixture
@@ -99,25 +87,9 @@ def instances():
     return set()
 
 
-def test_level_7_has_names_from_the_board_and_no_new_keys(level_7):
-    node = level_7
-    put(node, "old", HUNT % "old")
-    score(node, "old", range(1, 6))
-    for number in range(1, 6):
-        name(node, "old", number)
-    wait_until("names", lambda: names_around(node, "old", 3) == names_of(range(1, 6)))
-    answer = send(node, "PUT", "/v1/hunts/party-k7qx", YAML, UNLISTED.encode())
-    assert (answer.status, json.loads(answer.body)["field"]) == (501, "listed"), answer.body
-
-
-@needs(test_level_7_has_names_from_the_board_and_no_new_keys)
-def test_an_older_hunt_gets_no_instance(leader, level_7):
-    nodes = [leader, level_7]
-    raise_level(nodes)
-    put(nodes[1], "party-k7qx", UNLISTED)
-    put(nodes[1], "old", HUNT % "old" + "title: Again\n")
-    assert instance_of(nodes[0], "party-k7qx") == instance_of(nodes[1], "party-k7qx")
-    assert "instance" not in park.succeed(nodes[0], "GET", "/v1/hunts/old/info")
+def test_every_node_knows_a_hunts_instance(leader, node):
+    put(node, "party-k7qx", UNLISTED)
+    assert instance_of(leader, "party-k7qx") == instance_of(node, "party-k7qx")
 
 
 def test_the_largest_page_has_all_names(leader, node):

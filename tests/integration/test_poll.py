@@ -2,7 +2,7 @@
 routes. Requests go to a node that leads no range.
 
     test_poll.py           this build leads all ranges
-    test_poll.py CAIRND    that program, of an earlier release, does
+    test_poll.py CAIRND    that program, of the previous release, does
 """
 
 import gzip
@@ -70,8 +70,6 @@ def it_equals_the_separate_routes(node):
         separate = get(node, "/v1/hunts/crowd/info")
         if ("instance" in info) != ("instance" in separate):  # see instance(), and the test of it below
             del (info if "instance" in info else separate)["instance"]
-        if ARGUMENTS and "codeless" not in info:  # the leader writes the poll, and 0.4.0 lacks this member
-            del separate["codeless"]
         assert info == separate, (info, separate)
         assert page == get(node, "/v1/hunts/crowd/players/" + one)
         assert (around["players"], around.get("rank"), len(around["entries"])) == (CROWD, rank, 5 if rank else 0)
@@ -156,7 +154,7 @@ def a_stale_read_says_so(leader, node):
 
 @only_if(not ARGUMENTS)
 def test_the_leader_adds_the_extras():
-    with Node(level=9, players_max=10000) as leader, Node(name="n2", join=leader.peer) as node:
+    with Node(players_max=10000) as leader, Node(name="n2", join=leader.peer) as node:
         it_equals_the_separate_routes(node)
         http_works_as_on_the_plain_page(node)
         tokens_bans_and_erasure_hold(node)
@@ -165,8 +163,8 @@ def test_the_leader_adds_the_extras():
 
 
 @only_if(ARGUMENTS)
-def test_a_leader_of_an_earlier_release_adds_the_extras_at_the_first_level():
-    with Node(level=1, players_max=10000, program=ARGUMENTS[0]) as leader, Node(name="n2", join=leader.peer) as node:
+def test_a_leader_of_the_previous_release_adds_the_extras():
+    with Node(players_max=10000, program=ARGUMENTS[0]) as leader, Node(name="n2", join=leader.peer) as node:
         it_equals_the_separate_routes(node)
         http_works_as_on_the_plain_page(node)
 

@@ -1,4 +1,4 @@
-"""Level 7 on three real nodes: places are released, misses listed, names locked and a period banned.
+"""A public hunt on three real nodes: places are released, misses listed, names locked and a period banned.
 
 Every request goes to a node that leads no range, so all of it passes through the peer codecs. The result must then
 survive a restore and a recovery, and the archived log must replay to it. tests/stored/park.py has the hunt.

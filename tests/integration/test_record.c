@@ -130,6 +130,7 @@ static void wait_until_begun(struct test *test)
             http_exchange(&test->link, test->process.port, "GET", "/metrics", "");
         assert_int_equal(page.status, 200);
         answered = page_sum(page.body, "cairn_actions_total");
+        process_pause();
     }
 }
 

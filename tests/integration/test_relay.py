@@ -177,7 +177,7 @@ def test_secrets_stay_secret(top: Path, feed: Feed, ways: Ways) -> None:
 def test_a_node_may_die_beside_its_relays(top: Path, ways: Ways) -> None:
     """The other side knows cursors of the cluster that was played: all of that goes first."""
     with contextlib.ExitStack() as stack:
-        nodes = start_cluster(stack, 3, level=4)
+        nodes = start_cluster(stack, 3)
         urls = [node.url for node in nodes]
         postgres = ways.postgres
         ways.receiver.gone = False

@@ -1,13 +1,11 @@
 """Erasure through cairn-relay: PostgreSQL rows lose the player's id and name, and the other sinks pass the event on.
 
-    test_relay_erasure.py [cluster]        a scripted feed, then one real node or a cluster of three
-    test_relay_erasure.py upgrade RELAY    only the upgrade from an earlier release's cairn-relay
+    test_relay_erasure.py [cluster]    a scripted feed, then one real node or a cluster of three
 """
 
 import contextlib
 import hashlib
 import json
-import os
 import random
 import time
 import uuid
@@ -16,7 +14,7 @@ from pathlib import Path
 from typing import Any, Iterator
 
 from harness import SOURCE, insist, wait_until
-from harness.cases import ARGUMENTS, main, only_if, skip, unshared_fixture
+from harness.cases import ARGUMENTS, main, unshared_fixture
 from integration.relay.played_feed import HUNT, Event, Feed
 from integration.relay.servers import PASSWORD, Nats, Postgres, Receiver
 from integration.relay.ways import STREAM, Relay, Ways, board_of, by_range, start_cluster, told_by
@@ -318,7 +316,7 @@ def assert_table_is_the_hunt(table: Table, node: Any, count: int) -> None:
 
 
 def test_an_erased_player_leaves_the_table(stack: ExitStack, table: Table, nats: Nats, receiver: Receiver) -> None:
-    nodes = start_cluster(stack, 3 if "cluster" in ARGUMENTS else 1, level=7)
+    nodes = start_cluster(stack, 3 if "cluster" in ARGUMENTS else 1)
     node, anna, ben = nodes[0], str(uuid.uuid4()), str(uuid.uuid4())
     ways = Ways(table.folder, [nodes[-1].url], table.postgres, nats, receiver)
     with ways.rows.running(), ways.stream.running(), ways.webhooks.running():
@@ -346,24 +344,6 @@ def test_an_erased_player_leaves_the_table(stack: ExitStack, table: Table, nats:
         assert by_range(wait_for_count("a new stream", ways.in_stream, 9)) == by_range(table.events())
 
 
-@only_if("upgrade" in ARGUMENTS)
-def test_an_earlier_relay_goes_on_and_its_successor_erases(stack: ExitStack, table: Table) -> None:
-    program = ARGUMENTS[1] if os.path.exists(ARGUMENTS[1]) else skip(ARGUMENTS[1] + " is missing")
-    (node,) = start_cluster(stack, 1, level=11)
-    anna, relay = str(uuid.uuid4()), table.relay(node.url)
-    earlier = table.relay(node.url)
-    earlier.command[0] = program
-    with earlier.running():
-        find_two(node, anna, "Annabel")
-        wait_for_count("the finds", table.events, 2)
-        erase_and_void(node, anna)
-        types = [event["type"] for event in wait_for_count("the events after the erasure", table.events, 4)]
-    assert types == ["found", "found", "erased", "voided"] and table.mentions("Annabel")
-    with relay.running():
-        assert_table_is_the_hunt(table, node, 4)
-    assert not table.mentions(anna) and not table.mentions("Annabel")
-
-
 @unshared_fixture
 def table(top: Path, postgres: Postgres) -> Table:
     return Table(top, postgres)
@@ -375,4 +355,4 @@ def script(stack: ExitStack) -> Script:
 
 
 if __name__ == "__main__":
-    main([test_an_earlier_relay_goes_on_and_its_successor_erases] if "upgrade" in ARGUMENTS else ())
+    main()

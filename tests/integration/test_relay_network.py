@@ -81,7 +81,7 @@ def test_the_users_keepalive_settings_win(case: Case) -> None:
 
 
 def test_a_node_falls_silent(case: Case) -> None:
-    (node,) = start_cluster(case, 1, level=9)
+    (node,) = start_cluster(case, 1)
     nats = case.server(Nats(case.folder / "nats"))
     relay = case.relay(nats.url, "relay:" + PASSWORD, CAIRN_NODE=node.url)
     wait_until("the connection", lambda: connections(relay, node.port))
@@ -91,7 +91,7 @@ def test_a_node_falls_silent(case: Case) -> None:
 
 
 def test_nats_falls_silent_while_the_hunt_is_idle(case: Case) -> None:
-    (node,) = start_cluster(case, 1, level=9)
+    (node,) = start_cluster(case, 1)
     nats = case.server(Nats(case.folder / "nats"))
     relay = case.relay(nats.url, "relay:" + PASSWORD, CAIRN_NODE=node.url)
     relay.wait_logged(" relaying")

@@ -38,7 +38,7 @@ def relaying(ways):
 
 
 def test_each_new_run_is_announced_once_between_its_events_and_the_earlier_ones(stack, top, postgres, nats, receiver):
-    node, = start_cluster(stack, 1, level=14)
+    node, = start_cluster(stack, 1)
     receiver.flaky = False
     ways = Ways(top, [node.url], postgres, nats, receiver)
     runs = [play(node)]

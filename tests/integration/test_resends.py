@@ -1,6 +1,6 @@
 """Every outcome of a claim or a reaction is resent over HTTP, as after a lost response: alone, and in a batch.
 
-    test_resends.py [CAIRND]    CAIRND: an earlier release, which n1 runs
+    test_resends.py [CAIRND]    CAIRND: the previous release, which n1 runs
 
 All requests go to n2, for one player whose range it leads and for one whose range n1 leads. n3 and n4 are stopped for a
 while, which takes the quorum from half of the ranges, and so keeps the others' claims pending.

@@ -120,12 +120,6 @@ def test_the_audit_trail_and_the_log_name_the_role(node):
         assert [line.split()[-1] for line in table.splitlines()] == ["ROLE", *roles], table
 
 
-def test_below_level_12_only_the_log_names_the_role():
-    with Node(token=ADMIN, level=11) as node:
-        assert correct_as_both(node, "older")[1] == 6 * [None]
-        assert_roles_are_logged([node], "older")
-
-
 @fixture
 def node(stack):
     return stack.enter_context(Node(token=ADMIN, replicas=1))

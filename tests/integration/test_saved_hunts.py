@@ -1,8 +1,4 @@
-"""Saved hunts on real nodes.
-
-    test_saved_hunts.py           round trips, repacked archives, and every limit
-    test_saved_hunts.py CAIRND    beside a node of the previous release
-"""
+"""Saved hunts on real nodes: round trips, repacked archives, and every limit."""
 
 import io
 import json
@@ -13,7 +9,7 @@ import warnings
 import zipfile
 
 from harness import Node, head_of, insist, metric, receive, request, send, stopped, wait_until
-from harness.cases import ARGUMENTS, fixture, main, needs, only_if
+from harness.cases import fixture, main, needs
 from integration.saved_hunts import definition, open_saved, picture, publish, save, sha, unpack
 
 ADMIN = "an-admin-token-of-sufficient-length"
@@ -74,7 +70,7 @@ def organiser_of(node, name):
 
 @fixture
 def holder(stack):
-    return stack.enter_context(Node(token=ADMIN, replicas=1, **({"program": ARGUMENTS[0]} if ARGUMENTS else {})))
+    return stack.enter_context(Node(token=ADMIN, replicas=1))
 
 
 @fixture
@@ -105,7 +101,6 @@ def test_a_node_without_the_pictures_saves_the_largest_hunt_for_its_organiser(ot
     assert opened == hunt and set(contents) == set(FULL.values()), opened
 
 
-@only_if(not ARGUMENTS)
 def test_another_cluster_gets_the_same_definition_and_pictures(other, elsewhere):
     publish(other, RALLY, PICTURES.values(), ADMIN)
     archive = save(other, "rally", ADMIN)
@@ -121,7 +116,6 @@ def test_another_cluster_gets_the_same_definition_and_pictures(other, elsewhere)
         assert send(elsewhere, "GET", "/v1/hunts/rally/files/" + sha(content)).body == content
 
 
-@only_if(not ARGUMENTS)
 @needs(test_another_cluster_gets_the_same_definition_and_pictures)
 def test_a_saved_hunt_is_what_its_next_run_starts_from(elsewhere):
     def admin(method, path):
@@ -143,7 +137,6 @@ def test_a_saved_hunt_is_what_its_next_run_starts_from(elsewhere):
     assert saved | {"solutions": "0123456789abcdef"} == definition(elsewhere, "rally", ADMIN), saved
 
 
-@only_if(not ARGUMENTS)
 def test_a_hunt_that_indenting_would_make_too_large_opens_again(elsewhere):
     hunt = small("long") | {"treasures": [
         {"id": f"t{n}", "points": 1, "question": "q" * 450, "answers": [str(k) for k in range(8)], "hint": "h" * 400}
@@ -162,7 +155,6 @@ def test_a_picture_that_cannot_be_fetched_gives_no_partial_file(holder, other):
     assert unpack(save(other, "stuck", ADMIN))[1] == dict([picture(100)])
 
 
-@only_if(not ARGUMENTS)
 def test_fetching_ends_after_ten_seconds_and_a_retry_continues(stack, holder, other):
     pictures = dict(map(picture, range(200, 204)))
     publish(other, small("slow"), pictures.values(), ADMIN)
@@ -181,7 +173,6 @@ def test_fetching_ends_after_ten_seconds_and_a_retry_continues(stack, holder, ot
     assert unpack(save(other, "slow", ADMIN))[1] == pictures
 
 
-@only_if(not ARGUMENTS)
 def test_a_token_that_only_the_leader_knows_yet_works_at_once(holder, other):
     publish(other, small("fresh"), FULL.values(), ADMIN)
     answer = request(other, "GET", "/v1/hunts/fresh/zip", token=organiser_of(holder, "fresh"))
@@ -193,7 +184,6 @@ def test_a_token_that_only_the_leader_knows_yet_works_at_once(holder, other):
 
 # --- Repacked archives -----------------------------------------------------------------------------------------------
 
-@only_if(not ARGUMENTS)
 def test_archives_open_as_windows_and_macos_pack_them(elsewhere):
     text = json.dumps(small() | {"title": "Größe"}, indent=2, ensure_ascii=False).replace("\n", "\r\n")
     name, content = LOGO
@@ -210,7 +200,6 @@ def test_archives_open_as_windows_and_macos_pack_them(elsewhere):
         assert hunt["title"] == "Größe" and contents == [content], (origin, hunt)
 
 
-@only_if(not ARGUMENTS)
 def test_the_editor_gets_its_draft_instead_of_an_unfinished_hunt(elsewhere):
     def post(query, *entries):
         return request(elsewhere, "POST", "/v1/hunts/any/zip" + query, pack(*entries), ADMIN).value
@@ -258,7 +247,6 @@ def rejected_archives():
     yield "a Windows code page", pack(("hunt.json", b'{"title": "Gr\xf6\xdfe"}')), "invalid_hunt", "hunt.json"
 
 
-@only_if(not ARGUMENTS)
 def test_an_archive_beyond_a_limit_is_rejected_cheaply_with_its_cause(elsewhere):
     for what, archive, why, words in rejected_archives():
         cpu_s = metric(elsewhere, "cairn_cpu_seconds_total")
@@ -269,7 +257,6 @@ def test_an_archive_beyond_a_limit_is_rejected_cheaply_with_its_cause(elsewhere)
         assert cpu_s < 2, (what, cpu_s)
 
 
-@only_if(not ARGUMENTS)
 def test_an_archive_at_the_limits_opens(elsewhere):
     entries = [("hunt.json", HUNT[1].ljust(1 << 20)), *(picture(n, 32 << 10) for n in range(256))]
     room = ARCHIVE_BYTES_MAX - len(pack(*entries, ("padding", b""), method=zipfile.ZIP_STORED))
@@ -277,7 +264,6 @@ def test_an_archive_at_the_limits_opens(elsewhere):
     assert len(archive) == ARCHIVE_BYTES_MAX and len(open_saved(elsewhere, archive, ADMIN)[1]) == 256
 
 
-@only_if(not ARGUMENTS)
 def test_the_errors_of_an_edited_hunt_have_their_lines(elsewhere):
     text = json.dumps(small(), indent=2).replace('"plane"', '"plain"')
     problem = request(elsewhere, "POST", "/v1/hunts/any/zip", pack(("Park/hunt.json", text)), ADMIN).value
@@ -292,7 +278,6 @@ def announce(connection, size, token, path="any/zip"):
                                                              ("Content-Length", size)]))
 
 
-@only_if(not ARGUMENTS)
 def test_a_large_body_is_refused_before_it_is_sent(other):
     publish(other, small("mine"), token=ADMIN)
     token = organiser_of(other, "mine")
@@ -308,7 +293,6 @@ def test_a_large_body_is_refused_before_it_is_sent(other):
         assert answer.status == status, (size, bearer, path, answer.body)
 
 
-@only_if(not ARGUMENTS)
 def test_a_slow_upload_outlasts_the_request_timeout(elsewhere):
     archive = pack(HUNT, *list(FULL.items())[:4], method=zipfile.ZIP_STORED)
     with elsewhere.connect() as connection:

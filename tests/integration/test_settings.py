@@ -52,15 +52,6 @@ def mistakes_change_nothing(node):
     assert settings(node) == before
 
 
-def test_an_upgraded_cluster_can_change_them():
-    with Node(level=8) as node:
-        assert "requires cluster level 9" in ctl(node, "set", "players_max", "2000", code=1)
-        park.succeed(node, "POST", "/v1/cluster/level/raise")
-        wait_until("the level", lambda: park.request(node, "PATCH", SETTINGS, players_max=2000)[0] == 200)
-        node.restart()
-        await_settings([node], players_max=2000, round_trip_ms=0, preferred_zone="")
-
-
 def test_any_node_changes_them():
     with Cluster(4, {"config": {"node.zone": "east"}, "round_trip_ms": 20, "preferred_zone": "east"},
                  config={"node.zone": "west"}) as cluster:
@@ -96,12 +87,6 @@ def test_replicas_rise_survive_two_failures_and_are_restored(folder):
     stored_node(folder).run_once("--restore", folder + "/backup")
     with stored_node(folder) as node:
         assert settings(node)["replicas"] == 5, settings(node)
-
-
-def test_replicas_need_their_level_only_to_rise():
-    with Node(level=13) as node:
-        assert "requires cluster level 14" in ctl(node, "set", "replicas", "5", "--yes", code=1)
-        assert "replicas          3\n" in ctl(node, "set", "replicas", "3")
 
 
 def test_a_restart_and_a_restore_keep_them(folder):

@@ -221,12 +221,16 @@ static bool kind_exists(unsigned kind, uint32_t level)
     return false;
 }
 
-/* The sample has these from before its cluster rose: the two-phase rollout, which no log gets from
- * LEVEL_VERSIONS on, and the founding. */
+/* The two-phase rollout, which no log gets from LEVEL_VERSIONS on. The samples of make_killed.py
+ * have it. */
+static bool is_retired(unsigned kind)
+{
+    return kind == RECORD_LEARN || kind == RECORD_RESOLVE || kind == RECORD_CANCEL;
+}
+
 static bool precedes_the_rise(unsigned kind)
 {
-    return kind == RECORD_LEARN || kind == RECORD_RESOLVE || kind == RECORD_CANCEL ||
-           kind == RECORD_FOUND || kind == RECORD_SECRET;
+    return kind == RECORD_FOUND || kind == RECORD_SECRET;
 }
 
 static unsigned lacks(bool missing, const char *what, unsigned number)
@@ -242,7 +246,7 @@ TEST(the_history_has_every_kind_of_record)
     assert_true(kind_exists(RECORD_CLOSE, sample.level) && !kind_exists(0, sample.level));
     for (unsigned kind = 0; kind < KINDS; kind++) {
         const uint32_t level = precedes_the_rise(kind) ? LEVEL_FIRST : sample.level;
-        if (kind_exists(kind, sample.level))
+        if (kind_exists(kind, sample.level) && !is_retired(kind))
             missing += lacks(sample.history.kinds[kind] < level, "record kind", kind);
     }
     assert_int_equal(missing, 0);

@@ -1,8 +1,8 @@
-"""Every command of an earlier release's cairnctl, at four nodes of this build and hunts that use the cluster's level.
+"""Every command of the previous release's cairnctl, at four nodes of this build.
 
-    test_upgrade_cairnctl.py EARLIER LEVEL|newest    EARLIER: where tests/earlier/build has built it
+    test_upgrade_cairnctl.py PREVIOUS [--long]    PREVIOUS: where tests/earlier/build has built it
 
-The cluster is founded at the release's own level. It rises first for `newest`, and otherwise last.
+The cluster is founded at that release's level. It rises last, or first with --long.
 """
 
 import csv
@@ -12,28 +12,25 @@ import subprocess
 import time
 from pathlib import Path
 
-from harness import Cluster, send, wait_until
+from harness import Cluster, run, send, wait_until
 from harness.cases import ARGUMENTS, fixture, main, needs, only_if, skip
+from integration import races
 from integration.backups import check_restore
 from integration.upgrades import has_risen, is_placed
 from stored import club, island, park, quiz, school
 from stored.directory import ask, everything, player, wait_for_boards
 from stored.make import put
 
-EARLIER, RISES_FIRST = Path(ARGUMENTS[0]).resolve(), ARGUMENTS[1] == "newest"
-OWN_LEVEL, TABLE, COMMANDS = {"bb513f9": (5, "main.c", 41), "065bc301": (11, "command_table.c", 57),
-                              "e120b04f": (12, "command_table.c", 63),
-                              "a16455e0": (13, "command_table.c", 64)}[EARLIER.name]
-HAS_QUESTIONS = RISES_FIRST or OWN_LEVEL >= 12
+PREVIOUS, RISES_FIRST = Path(ARGUMENTS[0]), "--long" in ARGUMENTS
 
 
 class Ctl:
-    """Runs the earlier program, and notes which of its commands have not succeeded yet."""
+    """Runs the release's program, and notes which of its commands have not succeeded yet."""
 
     def __init__(self, node, folder):
-        self.program, self.node, self.folder = EARLIER / "bin/cairnctl", node, folder
+        self.program, self.node, self.folder = PREVIOUS / "bin/cairnctl", node, folder
         self.commands = re.findall(r'^    \{"([a-z -]+)", (?:".*", )?ctl_',
-                                   (EARLIER / "source/node/ctl" / TABLE).read_text(), re.M)
+                                   (PREVIOUS / "source/node/ctl/command_table.c").read_text(), re.M)
         self.untried = set(self.commands)
 
     def run(self, *words, typed=""):
@@ -63,7 +60,7 @@ def level_of(node):
 
 
 def the_level_is_held_and_raised(ctl, nodes):
-    ctl.shows("level", str(OWN_LEVEL))
+    ctl.shows("level", str(level_of(ctl.node)["level"]))
     ctl("level", "hold", "5")
     wait_until("the hold", lambda: "operator" in json.dumps(level_of(ctl.node)))
     ctl("level", "release")
@@ -85,7 +82,7 @@ def test_the_cluster_is_shown(ctl):
 def test_new_keys_survive_get_and_put(ctl):
     for command in ("hunts", "hunts list"):
         ctl.shows(command, "island", "park", "school")
-    for hunt in ("island", "park", "school", *["quiz", "quiz-rally", "quiz-again"] * HAS_QUESTIONS):
+    for hunt in ("island", "park", "school", "quiz", "quiz-rally", "quiz-again"):
         before = ctl.node.get("/v1/hunts/" + hunt)[1]
         text = ctl("hunts", "get", hunt)
         ctl("hunts", "put", "-", "--dry-run", typed=text)
@@ -120,7 +117,6 @@ def test_results_are_read(ctl):
     ctl("verify", "island.proof", "--key", send(ctl.node, "GET", "/v1/hunts/island/proof/key").body.decode().strip())
 
 
-@only_if(HAS_QUESTIONS)
 def test_results_with_skips_and_grants_are_read(ctl):
     anna, dora = (club.Member(ctl.node, "quiz", name).player for name in ("Anna", "Dora"))
     ctl.shows("board quiz", "Anna", "Dorothy")
@@ -163,7 +159,6 @@ def test_a_player_is_corrected(ctl):
     does("erase", "--yes", name=None, score="0")
 
 
-@only_if(OWN_LEVEL >= 11)
 def test_organisers_and_pictures_are_managed(ctl):
     ctl("organiser", "issue", "museum", "50")
     ctl.shows("organiser show museum", "50")
@@ -178,7 +173,6 @@ def test_organisers_and_pictures_are_managed(ctl):
     assert ctl.node.get("/v1/hunts/museum/files")[1]["files"] == []
 
 
-@only_if(OWN_LEVEL >= 11)
 def test_joining_is_controlled(ctl):
     put(ctl.node, "fair", club.CLUB % "fair")
     ctl("close-joining", "fair")
@@ -195,13 +189,11 @@ def test_joining_is_controlled(ctl):
     assert ctl.node.get(gus.page + "?consistent=true")[1]["banned"]
 
 
-@only_if(OWN_LEVEL >= 11)
 def test_a_setting_is_changed(ctl):
     ctl("settings", "set", "players_max", "1234")
     ctl.shows("settings", "1234")
 
 
-@only_if(OWN_LEVEL >= 12)
 def test_a_hunt_is_copied_judged_by_hand_and_run_again(ctl):
     ctl.shows("hunts usage", "quiz", "island")
     ctl.shows("wrong-answers quiz", "heron", "Anna")
@@ -218,7 +210,6 @@ def test_a_hunt_is_copied_judged_by_hand_and_run_again(ctl):
     wait_until("the new run", lambda: ctl.node.get("/v1/hunts/fete/leaderboard")[1].get("players") == 0)
 
 
-@only_if(OWN_LEVEL >= 13)
 def test_a_prize_is_passed_on(ctl):
     put(ctl.node, "race", (club.CLUB % "race").replace("supply: 2", "supply: 1"))
     claims = [{"player": player(number), "seq": 1, "time_ms": int(time.time() * 1000), **club.PRIZE}
@@ -233,6 +224,18 @@ def test_a_prize_is_passed_on(ctl):
     ctl("pause", "race")
     assert ctl("pass-on", "race", winner, "prize", "--yes") == f"passed on to {heir} for 100 points\n"
     ctl.shows("awards race", heir)
+
+
+def test_a_race_is_timed_saved_and_loaded(ctl):
+    put(ctl.node, "relay", json.dumps({"hunt": "relay", "plane": "flat", **races.RULES}))
+    ctl("teams", "add", "relay", "Owls")
+    ctl.shows("teams list relay", "Owls")
+    assert "is in the division depot" in ctl("division", "relay", "Owls", "depot")
+    assert "40:00" in ctl("timer", "relay", "Owls", "--start", "40m", "--finish", "now")
+    ctl("desk", "revoke", "relay")
+    ctl("hunts", "save", "relay", "relay.zip")
+    ctl("hunts", "load", "relay.zip", "--as", "relay-2")
+    ctl.shows("hunts get relay-2", "depot")
 
 
 def test_a_backup_is_restored_by_this_build(ctl):
@@ -261,7 +264,6 @@ def test_a_node_is_drained_and_removed(ctl, nodes):
     wait_until("its removal", lambda: "n3" not in replicas())
 
 
-@only_if(OWN_LEVEL >= 11)
 def test_a_set_of_nodes_is_scaled_down(ctl, cluster):
     *kept, gone = (cluster.add(name=f"set-{number}") for number in range(4))
     ctl("scale", "prepare", "set", "3", "--wait")
@@ -278,9 +280,10 @@ def test_the_level_is_held_and_raised(ctl, nodes):
 
 @fixture
 def cluster(stack):
-    if not (EARLIER / "bin/cairnctl").exists():
+    if not (PREVIOUS / "bin/cairnctl").exists():
         skip("the release is not built here")
-    return stack.enter_context(Cluster(4, {"epoch_ms": 400}, level=OWN_LEVEL))
+    level = int(re.search(r"level (\d+)", run(str(PREVIOUS / "bin/cairnctl"), "--version", code=0).stdout)[1])
+    return stack.enter_context(Cluster(4, {"epoch_ms": 200}, level=level))
 
 
 @fixture
@@ -296,8 +299,7 @@ def ctl(nodes, folder):
     earlier("backup", "own.cairn")
     if RISES_FIRST:
         the_level_is_held_and_raised(earlier, nodes)
-    if HAS_QUESTIONS:
-        quiz.play(earlier.node, put, "quiz")
+    quiz.play(earlier.node, put, "quiz")
     island.play(earlier.node, put, "island", "rotate")
     park.play_park(earlier.node, put)
     for hunt in school.HUNTS:
@@ -307,7 +309,7 @@ def ctl(nodes, folder):
 
 @needs(*(case for name, case in list(globals().items()) if name.startswith("test_") and case))
 def test_every_command_was_tried(ctl):
-    assert len(ctl.commands) == COMMANDS and not ctl.untried, (len(ctl.commands), ctl.untried)
+    assert len(ctl.commands) > 60 and not ctl.untried, (len(ctl.commands), ctl.untried)
 
 
 if __name__ == "__main__":

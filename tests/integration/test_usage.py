@@ -152,15 +152,6 @@ def test_the_list_of_wrong_answers_says_when_it_has_stopped_growing():
         assert call(node, "GET", "/v1/usage")["hunts"][0]["attempts"] == 2112
 
 
-def test_below_level_12_only_the_system_groups_figures_are_known():
-    with Node(token=ADMIN, level=11) as node:
-        publish(node, "park")
-        known = {"hunt": "park", "pictures": 0, "picture_bytes": 0}
-        assert call(node, "GET", "/v1/usage") == {"hunts": [known], "limits": ANY, "missing_ranges": [0, 1, 2, 3]}
-        assert series(node) == {"park": known}
-        assert "need cluster level 12" in ctl(node, "hunts", "usage").stderr
-
-
 @fixture
 def nodes(stack):
     return stack.enter_context(Cluster(2, {"replicas": 1}, token=ADMIN, backend=BACKEND)).nodes

@@ -28,6 +28,7 @@
 #define ARGUMENTS_MAX 32
 #define LINE_BYTES    256
 #define SAID_BYTES    (1 << 18)
+#define PAUSE_MS      20
 
 uint64_t process_seed(void)
 {
@@ -42,6 +43,11 @@ uint64_t process_now_ms(void)
     struct timespec time;
     (void)clock_gettime(CLOCK_MONOTONIC, &time);
     return (uint64_t)time.tv_sec * 1000 + (uint64_t)time.tv_nsec / 1000000;
+}
+
+void process_pause(void)
+{
+    (void)poll(nullptr, 0, PAUSE_MS);
 }
 
 const char *process_endless_epoch(void)

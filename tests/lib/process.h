@@ -39,6 +39,9 @@ uint64_t process_seed(void);
 
 uint64_t process_now_ms(void);
 
+/* Sleeps between two checks of a condition, so that waiting costs no core. */
+void process_pause(void);
+
 /* Creates the folder and a configuration that founds a cluster: node n1, epochs of 200 ms, no disk
  * reserve. */
 void process_init(struct process *process);

@@ -36,8 +36,7 @@ static void copy_directory(const struct process *process, const char *from, cons
     assert_int_equal(process_run(command), 0);
 }
 
-/* All nodes are suspended together, so the copy is what a crash of all would leave. They are not
- * restarted, because releases before level 6 cannot restart this cluster. */
+/* All nodes are suspended together, so the copy is what a crash of all would leave. */
 static void save(struct fleet *fleet)
 {
     for (uint32_t i = 0; i < AGED_NODES; i++) {
@@ -61,21 +60,7 @@ static bool has_three_voters(struct fleet *fleet)
     return all;
 }
 
-/* A node of an earlier release rejects claims with 404 until its copy has the hunt. */
-static bool all_know_the_field(struct fleet *fleet)
-{
-    bool all = true;
-    for (uint32_t number = 0; number < fleet->count; number++) {
-        struct link link;
-        link_init(&link);
-        const uint16_t port = fleet->list[number].port;
-        all &= http_exchange(&link, port, "GET", "/v1/hunts/field", "").status == 200;
-        link_fini(&link);
-    }
-    return all;
-}
-
-void aged_build(struct fleet *fleet, enum aged_kind kind)
+void aged_build(struct fleet *fleet)
 {
     fleet->option = "--set=disk.snapshot_bytes=65536";
     fleet_found(fleet, 3, AGED_SETTINGS);
@@ -83,13 +68,10 @@ void aged_build(struct fleet *fleet, enum aged_kind kind)
     while (fleet->count < AGED_NODES)
         fleet_add(fleet, AGED_SETTINGS);
     run_step(fleet, "first", 0);
-    if (kind == AGED_REPLACED_NODE) {
-        fleet_await(fleet, "balance", fleet_is_balanced);
-        fleet_replace_disk(fleet, 1);
-    }
+    fleet_await(fleet, "balance", fleet_is_balanced);
+    fleet_replace_disk(fleet, 1);
     run_step(fleet, "later", 0);
     load_put_hunt(&fleet->list[0]);
-    fleet_await(fleet, "the hunt at every node", all_know_the_field);
     save(fleet);
 }
 

@@ -12,14 +12,9 @@
 #define AGED_NODES    5
 #define AGED_SETTINGS "ranges: 8, epoch_ms: 400, players_max: 20000"
 
-enum aged_kind {
-    AGED_REPLACED_NODE,  /* n2 has lost its disk once */
-    AGED_FIXED_REPLICAS, /* for the first release, which neither moves nor replaces replicas */
-};
-
 /* Founds and ages a cluster of `fleet->program`, which takes half a minute, and saves a copy of its
- * directories. The nodes keep running. */
-void aged_build(struct fleet *fleet, enum aged_kind kind);
+ * directories. The node n2 loses its disk once. The nodes keep running. */
+void aged_build(struct fleet *fleet);
 
 /* Goes back to the saved copy, with new players, and starts its five nodes as `fleet->program`.
  * Does not wait. */

@@ -247,6 +247,7 @@ static json_t *wait_board(struct compare *compare)
             fail_msg("no complete board of epoch %llu: %s",
                      (unsigned long long)compare->players->last_epoch, json_dumps(board, 0));
         json_decref(board);
+        process_pause();
     }
 }
 

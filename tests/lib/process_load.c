@@ -80,6 +80,7 @@ void load_put_hunt(struct process *process)
     while (epoch < active_from) {
         if (process_now_ms() - start > PROCESS_WAIT_MS)
             fail_msg("the hunt does not become active: %s", process_said(process));
+        process_pause();
         answer = request_once(&link, process, "GET", "/v1/epochs/latest", "");
         if (answer.status == 404)
             continue; /* none is complete yet */

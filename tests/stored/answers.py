@@ -77,5 +77,5 @@ def play_on(node, answers):
     for hunt in ("regatta", "derby"):
         if "/v1/hunts/" + hunt in answers:
             regatta.play_on(node, hunt)
-    if "/v1/hunts/fete" in answers:
+    if '"five"' in json.dumps(answers.get(members.BASE)):
         members.answer_by_the_first_edition(node, 10)

@@ -24,23 +24,26 @@ def stored_node(folder, new_node=Node, **options):
     return new_node(folder=folder, defaults=DEFAULTS, threads=None, **options)
 
 
+def stored_nodes(stack, folder, **options):
+    """The nodes of a sample, not started. It has either `data`, or a folder for each node and perhaps `photos`."""
+    nodes = []
+    if os.path.exists(folder + "/photos"):
+        options["config"] = {"photos.store": folder + "/photos"}
+    names = [] if os.path.exists(folder + "/data") else sorted(set(os.listdir(folder)) - {"photos"})
+    for name, own in [(name, f"{folder}/{name}") for name in names] or [("n1", folder)]:
+        nodes.append(stored_node(own, name=name, join=nodes[0].peer if nodes else None, **options))
+        stack.callback(nodes[-1].close)
+        nodes[-1].reserve_ports()
+    return nodes
+
+
 @contextlib.contextmanager
 def stored_cluster(folder, **options):
-    """The running nodes of a sample, which has either `data`, or a folder for each node and perhaps their `photos`."""
-    if os.path.exists(folder + "/data"):
-        with stored_node(folder, **options) as node:
-            yield [node]
-        return
+    """The nodes of a sample, once they are ready."""
     with contextlib.ExitStack() as stack:
-        nodes = []
-        if os.path.exists(folder + "/photos"):
-            options["config"] = {"photos.store": folder + "/photos"}
-        for name in sorted(set(os.listdir(folder)) - {"photos"}):
-            node = stored_node(f"{folder}/{name}", name=name, join=nodes[0].peer if nodes else None, **options)
-            stack.callback(node.close)
-            node.reserve_ports()
+        nodes = stored_nodes(stack, folder, **options)
+        for node in nodes:
             node.start()
-            nodes.append(node)
         for node in nodes:
             node.wait_ready()
         yield nodes

@@ -273,7 +273,7 @@ def make(program, out, level):
 
         def new_node(name, **options):
             os.mkdir(f"{folder}/{name}")
-            node = stored_node(f"{folder}/{name}", name=name, program=program, level=members.FOUNDING_LEVEL,
+            node = stored_node(f"{folder}/{name}", name=name, program=program, level=int(level) - 1,
                                players_max=crowded.PLAYERS_MAX, **options)
             node.config |= {"archive.directory": folder + "/archive", "disk.snapshot_bytes": 1 << 24,
                             "http.public": f"https://{name}.example.org", "photos.store": folder + "/photos"}

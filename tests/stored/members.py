@@ -1,24 +1,22 @@
-"""The history of a sample's cluster: it rises from level 11, a node comes and goes, and it grows to five replicas."""
+"""The history of a sample's cluster: it rises by a level, a node comes and goes, and it grows to five replicas."""
 
 import json
 
-from harness import insist, stopped, wait_until
+from harness import stopped, wait_until
 from stored.directory import player
-from stored.festival import FIVE
 from stored.park import succeed
 from stored.quiz import OAK
 
-FOUNDING_LEVEL = 11  # the last at which LEARN, RESOLVE and CANCEL are logged
 FINAL = ("n1", "n2", "n3", "n5", "n6")  # the members whose directories are stored
 BASE = "/v1/hunts/relic"
 
 
-def relic(points, *more):
-    return {"hunt": "relic", "plane": "flat", "treasures": [{**OAK, "points": points}, *more]}
+def relic(points):
+    return {"hunt": "relic", "plane": "flat", "treasures": [{**OAK, "points": points}]}
 
 
 def answer_by_the_first_edition(node, number):
-    """The hunt was created before the rise, so it accepts what the second edition rejects."""
+    """The hunt was created below level 13, so it accepts what later editions of the matcher reject."""
     claim = {"player": player(number), "seq": 1, "time_ms": 0, "treasure": "five", "answer": "5 million"}
     results = succeed(node, "POST", "/hunt", hunt="relic", claims=[claim])["results"]
     assert [one["outcome"] for one in results] == ["found"], results
@@ -64,14 +62,12 @@ def grow(cluster, drained):
 def play(cluster, publish, level):
     """Starts from three nodes. Returns the questions, and the fifth node, which is drained but still a member.
 
-    Without n4 and one follower of the system group, some ranges have no quorum. So one version of the hunt is
-    cancelled before the rise, and those ranges miss two after it. A pause spans the rise."""
+    Without n4 and one follower of the system group, some ranges have no quorum. So they miss two versions of the
+    hunt. A pause spans the rise."""
     founder = cluster.wait_replicated()[0]
     fourth = add(cluster)
     publish(founder, "relic", json.dumps(relic(1)))
     follower = cluster.nodes[1 if founder.get("/v1/cluster")[1]["system"]["leader"] == "n3" else 2]
-    with stopped(follower), stopped(fourth):
-        insist(founder, "PUT", BASE, relic(2), status=503, retry=lambda answer: False)
     succeed(founder, "PUT", BASE + "/pause", reason="upgrade")
     rise(founder, level)
     succeed(founder, "DELETE", BASE + "/pause")
@@ -81,8 +77,7 @@ def play(cluster, publish, level):
             assert succeed(founder, "PUT", BASE + "?allow_missing=true", **relic(points))["missing_ranges"]
     fourth.config["http.public"] = "https://other.example.org"
     fourth.restart()
-    publish(founder, "relic", json.dumps(relic(4, FIVE)))
-    answer_by_the_first_edition(founder, 9)
+    publish(founder, "relic", json.dumps(relic(5)))
     drain(founder, fourth)
     remove(founder, fourth)
     fifth = add(cluster)
@@ -90,5 +85,5 @@ def play(cluster, publish, level):
     succeed(founder, "POST", "/hunt", hunt="relic", claims=[
         {"player": player(number), "seq": 1, "time_ms": 0, **OAK["at"]} for number in range(1, 9)])
     # A consistent read logs a barrier.
-    assert succeed(founder, "GET", f"{BASE}/players/{player(1)}?consistent=true")["score"] == "4"
+    assert succeed(founder, "GET", f"{BASE}/players/{player(1)}?consistent=true")["score"] == "5"
     return [BASE, BASE + "/leaderboard"], fifth

@@ -4,7 +4,6 @@ import contextlib
 import json
 import os
 import random
-import re
 import subprocess
 import time
 from pathlib import Path
@@ -118,14 +117,13 @@ def board_of(node: Any) -> dict[str, int]:
     return {entry["player"]: int(entry["score"]) for entry in page["entries"]}
 
 
-def start_cluster(stack: contextlib.ExitStack, count: int, level: int) -> list[Any]:
+def start_cluster(stack: contextlib.ExitStack, count: int) -> list[Any]:
     """Returns nodes that all replicate every range, once the hunt is active."""
-    nodes = stack.enter_context(Cluster(count, {"epoch_ms": 500}, level=level)).nodes
+    nodes = stack.enter_context(Cluster(count, {"epoch_ms": 500})).nodes
     wait_until("all replicas of each range", lambda: all(
         len(one["voters"]) == count and "leader" in one
         for one in json.loads(send(nodes[0], "GET", "/v1/cluster").body)["ranges"]))
     hunt = (SOURCE / "configs/hunts/harbour.yaml").read_bytes().replace(b"hunt: harbour", b"hunt: " + HUNT.encode())
-    hunt = re.sub(rb"(?m)^look: .*\n", b"", hunt)  # needs level 10
     answer = send(nodes[0], "PUT", "/v1/hunts/" + HUNT, [("Content-Type", "application/yaml")], hunt)
     epoch = int(json.loads(answer.body)["active_from_epoch"])
     wait_until("the hunt", lambda: int(json.loads(send(nodes[0], "GET", "/v1/cluster").body)["epoch"]) >= epoch)

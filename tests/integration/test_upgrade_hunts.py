@@ -1,9 +1,10 @@
-"""Boards during a rolling upgrade from the release whose cairnd is the first argument. A second one is the level at
-which the cluster is founded.
+"""Hunts and boards during a rolling upgrade from the previous release, whose cairnd is the argument.
 
 Four nodes hold three replicas of each range, so each also depends on the others' summaries. Of several hunts only some
 change. In every mix of releases, and while the level rises, all nodes must report the same boards and summaries for
 each epoch. At the end, the hunts that have not changed have the digests that the old release computed.
+
+In every mix, a hunt is also published, paused, resumed and deleted, and one stays paused from before the upgrade.
 """
 
 import itertools
@@ -12,7 +13,7 @@ import time
 
 from harness import Cluster, wait_until
 from harness.cases import ARGUMENTS, main
-from integration.upgrades import has_risen, is_placed, upgrade
+from integration.upgrades import every_range_judges, has_risen, is_placed, resume_and_extend, upgrade
 from stored import park
 from stored.directory import player
 from stored.make import order, put
@@ -70,26 +71,41 @@ def play_and_compare(nodes):
     return compare(nodes, epoch)
 
 
+def change_a_hunt(node):
+    for points in (10, 20):
+        put(node, "drill", (HUNT % "drill").replace("points: 10", f"points: {points}"))
+    every_range_judges(node, "drill", "found", 20)
+    order(node, "PUT", "drill/pause")
+    every_range_judges(node, "drill", "not_open", 0)
+    order(node, "DELETE", "drill/pause")
+    every_range_judges(node, "drill", "found", 20)
+    order(node, "DELETE", "drill")
+    wait_until("the deletion", lambda: node.get("/v1/hunts/drill")[0] == 404)
+
+
 def test_all_nodes_agree_throughout_the_upgrade():
-    level = {"level": int(ARGUMENTS[1])} if ARGUMENTS[1:] else {}
-    with Cluster(4, {"epoch_ms": 400, **level}, program=ARGUMENTS[0]) as cluster:
+    with Cluster(4, {"epoch_ms": 200}, program=ARGUMENTS[0]) as cluster:
         nodes = cluster.nodes
         wait_until("the replicas", lambda: is_placed(nodes[0]))
         for hunt in (*BUSY, *IDLE, EMPTY):
             put(nodes[0], hunt, HUNT % hunt)
+        put(nodes[0], "storm", HUNT % "storm" + "closes_at: 2090-01-01T00:00:00Z\n")
+        order(nodes[0], "PUT", "storm/pause")
         for hunt in IDLE:
             play(nodes[0], hunt, 30)
         play_and_compare(nodes)
         before = play_and_compare(nodes)
-        assert [players for players, _ in before] == [12, 12, 30, 30, 0], before
+        assert [players for players, _ in before] == [12, 12, 30, 30, 0, 0], before
 
         for node in reversed(nodes):
             upgrade(node)
+            change_a_hunt(node)
             play_and_compare(nodes)
         park.succeed(nodes[0], "POST", "/v1/cluster/level/raise")
         wait_until("the level", lambda: play_and_compare(nodes) and all(map(has_risen, nodes)))
         after = play_and_compare(nodes)
-        assert after[len(BUSY):] == before[len(BUSY):], (before, after)
+        assert after[len(BUSY):len(before)] == before[len(BUSY):], (before, after)
+        resume_and_extend(nodes[0], "storm", 10)
         for node in nodes:
             assert "diverged" not in node.whole_log()
 
