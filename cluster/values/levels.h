@@ -32,22 +32,18 @@
 #define LEVEL_CORRECTIONS     3 /* bans, adjustments, voids; returned awards */
 #define LEVEL_DECISIONS       3 /* settlement results get their own stamps */
 #define LEVEL_PLAYER_COMMANDS 3 /* names and erasure */
-#define LEVEL_SCATTER         3 /* scatter queries from any node */
-#define LEVEL_LISTS           3 /* lists of players and finders */
 #define LEVEL_BACKUP_TIME     3 /* the time of the last backup */
 
 /* Level 4. */
 #define LEVEL_TOKENS         4 /* `join`, join quotas, player tokens, the cluster secret */
-#define LEVEL_PROOFS         4 /* proofs of winners, signed receipts */
 #define LEVEL_CODES          4 /* treasures and claims with a `code` */
 #define LEVEL_EVENTS         4 /* the event feed, `public: [finds]` */
-#define LEVEL_AUDIT          4 /* the list of a player's corrections */
 #define LEVEL_PUBLIC_ADDRESS 4 /* members advertise `http.public` */
 
 /* Level 5. */
 #define LEVEL_WAL_PREALLOCATION 5 /* the write-ahead log is preallocated */
 
-/* Level 6 changed only messages between peers. */
+/* Level 6 changed nothing that is stored. */
 
 /* Level 7. */
 #define LEVEL_JOIN_CONTROL   7 /* `join.reuse`, `join.closed`; bans by time of joining */
@@ -58,15 +54,11 @@
 /* Level 8. */
 #define LEVEL_HUNT_INSTANCE 8 /* a new hunt gets an id that no other creation of it has */
 #define LEVEL_UNLISTED      8 /* `listed: false` */
-#define LEVEL_AROUND_NAMES  8 /* ranges report the names of a player's neighbours */
 
 /* Level 9. */
 #define LEVEL_SETTINGS        9 /* settings change on a running cluster */
 #define LEVEL_CAPACITY        9 /* a range's capacity follows `players_max` */
 #define LEVEL_SUMMARY_DIGESTS 9 /* epoch summaries omit hunts that have not changed */
-#define LEVEL_SYSTEM_CHANGES  9 /* copies of the system state are updated with log entries */
-#define LEVEL_RANGE_SIZES     9 /* ranges report their sizes, so that small ones move together */
-#define LEVEL_PACKED_CURSORS  9 /* an event cursor holds more than 64 ranges */
 
 /* Level 10. */
 #define LEVEL_DISPLAY     10 /* titles, questions, pictures and areas; `language`, `look`, `map` */
@@ -88,7 +80,6 @@
 #define LEVEL_HUNT_SHARES    12 /* a hunt gets a bounded share of a range's tables */
 #define LEVEL_RERUN          12 /* a hunt can be run again */
 #define LEVEL_ROLES          12 /* corrections record their author's role */
-#define LEVEL_USAGE          12 /* ranges report what each hunt uses */
 #define LEVEL_LATE_JOINS     12 /* a player's claims cannot predate their join */
 #define LEVEL_OWN_NAMES      12 /* ranges record which names the players chose themselves */
 #define LEVEL_QUESTIONS      12 /* named claims; kinds of question, tips, skips, wrong answers */
@@ -102,22 +93,15 @@
 #define LEVEL_PROMPT_CLOSING 13 /* a new closing time applies as soon as a range has logged it */
 #define LEVEL_CLOSED_ROSTER  13 /* players cannot join or rename themselves after the end */
 #define LEVEL_RERUN_DELAYS   13 /* a new run drops the decay delays that resumes added */
-#define LEVEL_DETOURS        13 /* of peers only: REACH, and relayed frames */
-#define LEVEL_UNLISTED_COPY  13 /* of a peer only: it accepts a system state that lacks its boot */
 #define LEVEL_ATTEMPT_LIMITS 13 /* a hunt's attempts are bounded by its players, and reported */
 #define LEVEL_SECOND_MATCHER 13 /* new hunts and runs get the matcher's second edition */
 #define LEVEL_LATE_ANSWERS   13 /* answers that arrive too late are kept for the organiser */
-#define LEVEL_SEEN           13 /* of peers only: rows of players say when each was last seen */
 #define LEVEL_STATION_KEYS   13 /* `scan` and `alt` */
 #define LEVEL_SOLUTIONS      13 /* `solutions`, and the route that it opens */
-#define LEVEL_TEAM_CODES     13 /* typed codes for players; rows of players have the generation */
-#define LEVEL_DESK           13 /* desk tokens */
-#define LEVEL_KEPT_TEAMS     13 /* a player of an earlier run joins under the same id */
 #define LEVEL_PHOTOS         13 /* photo treasures and claims, their lists and quotas; `link` */
 
 /* Level 14. */
 #define LEVEL_LATE_PAUSES    14 /* a pause that a range logs after the end holds nothing there */
-#define LEVEL_LINK_PROBES    14 /* of peers only: bulk connections are probed */
 #define LEVEL_SHOW_REASON    14 /* a correction's reason can be shown to its player */
 #define LEVEL_TIMED_STATIONS 14 /* endless windows, tip delays, `requires_any`, 64 `requires` */
 #define LEVEL_TIMERS         14 /* `timer`, and its repair */
@@ -127,7 +111,6 @@
 #define LEVEL_FIRST_TOKENS   14 /* a join can name the generation of the first token */
 #define LEVEL_LATE_CUTOFF    14 /* no late answer is kept once the solutions are released */
 #define LEVEL_HELD_EXPIRY    14 /* no photo expires in the hour after a jump of the time */
-#define LEVEL_JOIN_REASONS   14 /* of peers only: a join can be refused for a lost quorum */
 #define LEVEL_MORE_REPLICAS  14 /* `replicas` can rise; the placement records the voters */
 #define LEVEL_MATCHER_THIRD  14 /* new hunts and runs get the matcher's third edition */
 

@@ -44,7 +44,6 @@ struct range_replica {
     struct range_actions actions;
     struct waiter *waiters;
     uint64_t spread_after_ms; /* the earliest transfer to the preferred leader */
-    uint64_t reports_due_ms;  /* when to resend rollout promises */
     uint64_t pauses_due_ms;   /* when to resend pause reports */
     uint32_t pauses_next;     /* the hunt with which an unfinished round of them continues */
     struct range_joins joins;

@@ -106,7 +106,6 @@ void noisy_defined(struct world *world, const struct effect *effect)
     static const char *const limits[] = {[ORGANISER_LIMIT_REQUESTS] = "too many requests",
                                          [ORGANISER_LIMIT_CHANGES] = "too many changes",
                                          [ORGANISER_LIMIT_BYTES] = "too many bytes",
-                                         [ORGANISER_LIMIT_VERSIONS] = "too many versions",
                                          [ORGANISER_LIMIT_FILES] = "too many files"};
     struct tally *tally = find_tally(world, effect->defined.request_id);
     if (tally == NULL)
