@@ -54,19 +54,6 @@ enum status reason_set(struct reason *reason, const char *text, const char *by)
     return STATUS_OK;
 }
 
-uint32_t correction_level(const struct correction *correction)
-{
-    if (correction->kind == CORRECTION_TIME)
-        return LEVEL_TIMERS;
-    if (correction->award)
-        return LEVEL_GIFTS;
-    if (correction->reason.shown)
-        return LEVEL_SHOW_REASON;
-    if (correction->kind != CORRECTION_GRANT)
-        return LEVEL_CORRECTIONS;
-    return correction->as_of != 0 ? LEVEL_AS_OF : LEVEL_GRANTS;
-}
-
 uint32_t correction_stamps(const struct correction *correction)
 {
     if (correction->kind == CORRECTION_TIME)

@@ -1,6 +1,6 @@
 /* cluster/values/correction.h -- Manual corrections: the organiser bans a player, adjusts their
  * score, voids one of their claims, grants them a treasure or repairs their timer. Each is a record
- * in the player's range, and requires at least LEVEL_CORRECTIONS (correction_level).
+ * in the player's range.
  *
  * The body of the record (little-endian):
  *
@@ -96,9 +96,6 @@ static inline bool correction_reaches_player(unsigned kind)
 {
     return kind == CORRECTION_ADJUST || kind == CORRECTION_VOID || correction_may_add_find(kind);
 }
-
-/* Returns the level that the correction requires. */
-uint32_t correction_level(const struct correction *correction);
 
 /* Returns the number of stamps that it uses. A grant with `as_of` uses two: the first is for the
  * void of a find that it replaces, and the second is its own. A repair may replace two finds. */
