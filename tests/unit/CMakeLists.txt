@@ -51,7 +51,8 @@ cairn_unit_tests(node/store archive_file snapshots store store_pace write_budget
 cairn_unit_tests(node/peers closer key_ring rpc seeds LINKS cairn_node)
 cairn_unit_tests(node/config config configuration_page LINKS cairn_node)
 cairn_unit_tests(node/config config_environment LINKS cairn_certificates cairn_node)
-cairn_unit_tests(node/turn admission memory_limit node_peers node_purge node_requests pace verdict LINKS cairn_node)
+cairn_unit_tests(node/turn admission memory_limit node_migration node_peers node_purge node_requests pace verdict
+    LINKS cairn_node)
 cairn_unit_tests(node/turn contacts identity LINKS cairn_scratch)
 cairn_unit_tests(node/turn metrics LINKS cairn_node m)
 cairn_unit_tests(node/photos collector_pass LINKS cairn_scratch)
@@ -65,7 +66,8 @@ cairn_unit_tests(node/routes body_reader claim_answers file_cache json_actions j
     routes_formats routes_forward routes_frozen routes_join routes_limits routes_pages routes_pause routes_prefix
     routes_preview routes_proof routes_questions routes_remote routes_rules routes_site routes_starts routes_stream
     routes_versions routes_workers LINKS cairn_node)
-cairn_unit_tests(node/routes routes_access routes_decisions routes_name_check routes_team_codes LINKS cairn_node)
+cairn_unit_tests(node/routes routes_access routes_decisions routes_levels routes_name_check routes_team_codes
+    LINKS cairn_node)
 cairn_unit_tests(node/routes routes_large routes_metrics LINKS cairn_node m)
 cairn_unit_tests(node/ctl csv_file roster typed_time watch LINKS cairn_ctl)
 cairn_unit_tests(node/replay against joined LINKS cairn_engine_checks cairn_replay)
