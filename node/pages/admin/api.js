@@ -4,7 +4,7 @@ import { w as admin } from "./words.js";
 import { Problem, send as ask, Silence, sleep } from "../shared/cluster.js";
 import { language, wordsOf } from "../shared/words.js";
 
-export { organiserOf, signature, token } from "./session.js";
+export { organiserOf, token } from "./session.js";
 
 /**
  * @typedef {Error & { status?: number, code?: string, told?: Record<string, any> }} Refusal

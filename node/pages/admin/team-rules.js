@@ -121,7 +121,7 @@ const hasFound = (/** @type {Team} */ team) => team.found.length + team.won.leng
  * @param {Definition["route"]} route
  * @param {Team[]} teams
  */
-export function withoutStart(route, teams) {
+function withoutStart(route, teams) {
   if (route?.order !== "rotate") return [];
   return teams
     .filter((team) => !hasFound(team) && !startOf(route.starts, team.player))

@@ -47,7 +47,7 @@ function Attribution({ text }) {
 }
 
 /** @param {number} metres */
-export function lengthOf(metres) {
+function lengthOf(metres) {
   return metres < 1000 ? `${count(Math.round(metres))} m` : `${count(Math.round(metres / 100) / 10)} km`;
 }
 

@@ -9,7 +9,7 @@ import { language } from "../../shared/words.js";
  * @typedef {"station" | "team" | "newest"} Order
  */
 
-export const PART_BYTES_MAX = 200_000_000;
+const PART_BYTES_MAX = 200_000_000;
 /** The list of the photos that a zip file lacks. */
 export const MISSING_FILE = "missing.txt";
 /** More than a file's headers take. It also keeps a part below the 65 535 files that a zip file can have. */

@@ -28,7 +28,7 @@ function withoutStartOf(route, player) {
  * @param {string} player
  * @returns {Promise<unknown>} The response to the publication, if there was one.
  */
-export async function removeTeam(hunt, player) {
+async function removeTeam(hunt, player) {
   const path = /** @type {const} */ (`/v1/hunts/${hunt}/players/${player}`);
   await correct("PUT", `${path}/ban`, { reason: w.removedReason }).catch((/** @type {Refusal} */ refusal) => {
     // An earlier try has erased the team already.

@@ -14,7 +14,6 @@ import { tw } from "./words.js";
 import { language, locale } from "../../shared/words.js";
 
 export { fieldOf, getAt, randomCode, randomId, setAt } from "../tree.js";
-export { parseNumber } from "./typed.js";
 
 /**
  * @typedef {import("../tree.js").Path} Path
