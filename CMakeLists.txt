@@ -32,16 +32,34 @@ include(CheckPIESupported)
 check_pie_supported(LANGUAGES C CXX)
 enable_testing()
 
+# --- Build time --------------------------------------------------------------------------------
+
+set(CAIRN_CACHE "" CACHE PATH "A folder for what all checkouts share, which ./dev sets; empty for none")
+
+# The compiler may be a script, whose date says nothing about the program that it runs.
+execute_process(COMMAND "${CMAKE_C_COMPILER}" --version OUTPUT_VARIABLE c_version)
+execute_process(COMMAND "${CMAKE_CXX_COMPILER}" --version OUTPUT_VARIABLE cxx_version)
+string(MD5 compiler_digest "${c_version}${cxx_version}")
+
 # Only once: a ccache that is installed later would change every command, and so rebuild everything.
 if(NOT DEFINED CAIRN_CCACHE)
     find_program(CAIRN_CCACHE ccache)
 endif()
 foreach(language IN ITEMS C CXX)
     if(CAIRN_CCACHE AND NOT CMAKE_${language}_COMPILER_LAUNCHER)
-        # In its other modes, ccache misses a change to a file of #embed.
-        set(CMAKE_${language}_COMPILER_LAUNCHER env CCACHE_DEPEND=1 "${CAIRN_CCACHE}")
+        # In its other modes, ccache misses a change to a file of #embed. Below its base folder it makes paths relative,
+        # so all checkouts share their objects.
+        set(CMAKE_${language}_COMPILER_LAUNCHER env CCACHE_DEPEND=1 "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}"
+            CCACHE_COMPILERCHECK=string:${compiler_digest} "${CAIRN_CCACHE}")
     endif()
 endforeach()
+
+if(CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_C_COMPILER_ID STREQUAL "GNU")
+    include(cmake/lto.cmake)
+endif()
+if(CMAKE_BUILD_TYPE STREQUAL "Release" OR CAIRN_SANITIZE)
+    include(cmake/unity.cmake)
+endif()
 
 # --- Dependencies ------------------------------------------------------------------------------
 
@@ -137,8 +155,12 @@ target_compile_options(cairn_flags INTERFACE
     "$<$<COMPILE_LANGUAGE:C>:-Wstrict-prototypes;-Wmissing-prototypes>"
     -Wvla -Wwrite-strings -Wundef -Wcast-qual -Wformat=2
     "$<$<COMPILE_LANGUAGE:CXX>:-Wmissing-declarations;-fno-exceptions>"
-    -fno-common -fno-omit-frame-pointer
-    "-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
+    -fno-common -fno-omit-frame-pointer)
+# Messages and debug information name files from the root of the checkout, so objects do not depend on its place.
+file(RELATIVE_PATH relative_root "${PROJECT_BINARY_DIR}" "${PROJECT_SOURCE_DIR}")
+set(prefix_maps "-ffile-prefix-map=${PROJECT_SOURCE_DIR}/=" "-ffile-prefix-map=${relative_root}="
+    "-fdebug-prefix-map=${PROJECT_BINARY_DIR}=.")
+target_compile_options(cairn_flags INTERFACE ${prefix_maps})
 # By default, gcc's initialisers clear only one member of a union, and leave the rest of a larger one undefined.
 target_compile_options(cairn_flags INTERFACE "$<$<COMPILE_LANG_AND_ID:C,GNU>:-fzero-init-padding-bits=unions>")
 target_link_options(cairn_flags INTERFACE -Wl,--as-needed)
@@ -146,11 +168,6 @@ target_compile_options(cairn_flags INTERFACE
     "$<$<CONFIG:Release>:-U_FORTIFY_SOURCE;-D_FORTIFY_SOURCE=3;-fstack-protector-strong;-fstack-clash-protection>")
 target_link_options(cairn_flags INTERFACE
     "$<$<CONFIG:Release>:-Wl,-z,relro;-Wl,-z,now;-Wl,-z,noexecstack>")
-# In a release what a claim passes through is a few hundred small functions of many files; gcc sees
-# them as one when it links a program. The objects hold both forms, so that the many test programs
-# link as fast as ever, without it.
-set(CAIRN_LTO "$<AND:$<CONFIG:Release>,$<C_COMPILER_ID:GNU>>")
-target_compile_options(cairn_flags INTERFACE "$<${CAIRN_LTO}:-flto=auto;-ffat-lto-objects>")
 if(CAIRN_SANITIZE)
     add_compile_options(-O${CAIRN_SANITIZE_OPTIMISE} -g1)
     target_compile_options(cairn_flags INTERFACE "-fsanitize=${CAIRN_SANITIZE}" -fno-sanitize-recover=all)
@@ -169,31 +186,34 @@ endfunction()
 # cairn_sources(TARGET FILES...): adds files of the current folder to a target.
 function(cairn_sources target)
     cairn_listed(${ARGN})
+    list(TRANSFORM ARGN PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
     target_sources(${target} PRIVATE ${ARGN})
 endfunction()
 
-# cairn_library(NAME [SYSTEM] LINKS targets... SOURCES files...): SYSTEM is for code that does I/O.
+# cairn_library(NAME [SYSTEM] [NO_LTO] LINKS targets... SOURCES files...): SYSTEM is for code that does I/O. NO_LTO is
+# for code that gains nothing from it, and is then compiled once for all programs.
 function(cairn_library name)
-    cmake_parse_arguments(PARSE_ARGV 1 arg "SYSTEM" "" "LINKS;SOURCES")
+    cmake_parse_arguments(PARSE_ARGV 1 arg "SYSTEM;NO_LTO" "" "LINKS;SOURCES")
     add_library(${name} STATIC)
     cairn_sources(${name} ${arg_SOURCES})
     target_link_libraries(${name} PUBLIC cairn_flags ${arg_LINKS})
+    if(NOT arg_NO_LTO)
+        set_property(GLOBAL APPEND PROPERTY CAIRN_LTO_LIBRARIES ${name})
+    endif()
     if(arg_SYSTEM)
         target_compile_definitions(${name} PRIVATE ${CAIRN_SYSTEM_DEFINITIONS})
     endif()
 endfunction()
 
-# cairn_program(NAME [LTO] LINKS targets... SOURCES files...): LTO is for programs whose speed is measured.
+# cairn_program(NAME [LTO] LINKS targets... SOURCES files...): LTO is for programs whose speed is measured, and
+# for those of ./dev up; see cmake/lto.cmake.
 function(cairn_program name)
     cmake_parse_arguments(PARSE_ARGV 1 arg "LTO" "" "LINKS;SOURCES")
     add_executable(${name})
     cairn_sources(${name} ${arg_SOURCES})
     target_link_libraries(${name} PRIVATE cairn_flags ${arg_LINKS})
     if(arg_LTO)
-        target_link_options(${name} PRIVATE
-            "$<${CAIRN_LTO}:-flto=auto;-fstack-protector-strong;-fstack-clash-protection>")
-    else()
-        target_link_options(${name} PRIVATE "$<${CAIRN_LTO}:-fno-lto>")
+        set_property(GLOBAL APPEND PROPERTY CAIRN_LTO_PROGRAMS ${name})
     endif()
     target_compile_definitions(${name} PRIVATE ${CAIRN_SYSTEM_DEFINITIONS})
 endfunction()

@@ -28,14 +28,11 @@ else()
     set(tier_rules
         soak "(dotnet|kubernetes|package|workerd)_.*|.*_long|lint_analyzer"
         soak "integration_(bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)"
-        soak "integration_(bad_clients|cluster_rpc|events_live|overload|proof|public_hunt)_threads"
+        soak "integration_(bad_clients|cluster_rpc|contract|events_live|overload|proof|public_hunt)_threads"
         soak "integration_(shedding.*_threads|stop_threads|cluster_aged|up_rivals)"
         soak "chaos_(hunt_file|watch)|integration_tools_load|sim_mutations"
-        # The seeds of sim/seeds.txt, whose bugs also have scripted tests. Those of level 1 are that level's coverage.
-        full "sim__level_1_.*"
+        # The seeds of sim/seeds.txt, whose bugs also have scripted tests.
         soak "sim__.*"
-        # The gate upgrades from the latest release, and opens stored data of all.
-        soak "integration_(first_release|level_[0-9]+_.*|poll_upgrade|relay_upgrade|upgrade)"
         fast "integration_browser_(finale|import|play|rally|riddles)"
         fast "integration_(cluster_(hunts|kill|rpc|status)|contract)"
         fast "integration_(bad_input|files|kill|limits|metrics|node|power|recover|tls|tools_ctl|transport)"
@@ -61,20 +58,14 @@ cairn_read_durations(durations.txt)
 
 # --- Build time ---------------------------------------------------------------------------------
 
-# Hundreds of test programs dominate the build. They need no LTO and little debug information, and lld links them
+# Hundreds of test programs dominate the build. They need no debug information, and lld links them
 # several times faster than ld. Links run side by side, so each has one thread, and -O0 leaves equal strings unmerged.
-# The product's own objects are the ones that ship.
-include(CheckLinkerFlag)
-if(NOT CAIRN_HAVE_LLD)
-    unset(CAIRN_HAVE_LLD CACHE) # ./dev test may have installed it since ./dev up
-endif()
-check_linker_flag(C -fuse-ld=lld CAIRN_HAVE_LLD)
+find_program(lld ld.lld NO_CACHE) # ./dev test may have installed it since ./dev up
 add_library(cairn_test_flags INTERFACE)
 target_link_libraries(cairn_test_flags INTERFACE cairn_flags)
-target_compile_options(cairn_test_flags INTERFACE "$<${CAIRN_LTO}:-fno-lto;-g1>")
 target_link_options(cairn_test_flags INTERFACE
-    -Wl,--build-id=none "$<${CAIRN_LTO}:-fno-lto;-Wl,--strip-debug>"
-    "$<$<BOOL:${CAIRN_HAVE_LLD}>:-fuse-ld=lld;-Wl,--threads=1;-Wl,-O0>")
+    -Wl,--build-id=none "$<$<CONFIG:Release>:-Wl,--strip-debug>"
+    "$<$<BOOL:${lld}>:-fuse-ld=lld;-Wl,--threads=1;-Wl,-O0>")
 if(CAIRN_SANITIZE MATCHES "address")
     # UBSan's tables need so many relocations that a position-independent program takes half as long again to link.
     set(CMAKE_POSITION_INDEPENDENT_CODE OFF)
@@ -181,7 +172,7 @@ function(cairn_fewer_rounds name setting)
     endif()
 endfunction()
 
-# What ./dev up, bench and chaos run.
+# What ./dev bench and chaos run.
 add_custom_target(programs DEPENDS
     cairnd cairnctl cairn-replay cairn-load cairn-follow cairn-bench cairn-attack cairn-sim cairn-rival)
 

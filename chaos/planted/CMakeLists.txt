@@ -1,7 +1,7 @@
-# A cairnd with crash points, and with injected bugs that the rig must find. It is linked from the objects of the real
+# A cairnd with crash points, and with injected bugs that the rig must find. It is built from the sources of the real
 # one, without LTO, which would bypass the wrappers. It is never installed.
 cairn_program(cairnd-planted LINKS cairn_node cairn_option SOURCES points.c forget.c pardon.c wraps.c)
-target_sources(cairnd-planted PRIVATE "$<TARGET_OBJECTS:cairnd>")
+target_sources(cairnd-planted PRIVATE "$<TARGET_PROPERTY:cairnd,SOURCES>")
 set_target_properties(cairnd-planted PROPERTIES
     OUTPUT_NAME cairnd RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/planted" EXCLUDE_FROM_ALL ON)
 foreach(name

@@ -35,12 +35,12 @@ cairn_sources(cairn_node
     worker.c)
 
 # A library of its own, so that no other file is compiled with simdjson's flags.
-cairn_library(cairn_json_scan SOURCES json_scan.cpp)
+cairn_library(cairn_json_scan NO_LTO SOURCES json_scan.cpp)
 target_link_libraries(cairn_json_scan PRIVATE simdjson::simdjson)
 target_link_libraries(cairn_node PUBLIC cairn_json_scan)
 
 # Option parsing that all programs share.
-cairn_library(cairn_option SYSTEM SOURCES option.c)
+cairn_library(cairn_option SYSTEM NO_LTO SOURCES option.c)
 
 # The commit for --version, looked up on every build.
 set(commit "${CMAKE_CURRENT_BINARY_DIR}/commit.c")

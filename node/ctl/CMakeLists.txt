@@ -57,4 +57,4 @@ cairn_library(cairn_ctl SYSTEM
         watch_command.c
         wrong_answers_command.c)
 
-cairn_program(cairnctl LINKS cairn_ctl cairn_option SOURCES main.c)
+cairn_program(cairnctl LTO LINKS cairn_ctl cairn_option SOURCES main.c)

@@ -28,6 +28,4 @@ add_custom_command(
     VERBATIM)
 add_library(cairn_site STATIC "${embedded}/site.c")
 target_link_libraries(cairn_site PRIVATE cairn_flags)
-# With LTO, the object would hold every file twice.
-set_source_files_properties("${embedded}/site.c" PROPERTIES COMPILE_OPTIONS -fno-lto)
 set_target_properties(cairn_site PROPERTIES EXPORT_COMPILE_COMMANDS OFF)

@@ -30,6 +30,6 @@ set_property(SOURCE store_open.c TARGET_DIRECTORY cairn_node PROPERTY COMPILE_DE
     "ROCKSDB_MAJOR=${CMAKE_MATCH_1}" "ROCKSDB_MINOR=${CMAKE_MATCH_2}")
 
 # A library of its own, because RocksDB's newer headers need C++20.
-cairn_library(cairn_store_env LINKS PkgConfig::ROCKSDB SOURCES store_env.cpp)
+cairn_library(cairn_store_env NO_LTO LINKS PkgConfig::ROCKSDB SOURCES store_env.cpp)
 set_property(TARGET cairn_store_env PROPERTY CXX_STANDARD 20)
 target_link_libraries(cairn_node PUBLIC cairn_store_env)
