@@ -4,7 +4,6 @@ set(root "${PROJECT_SOURCE_DIR}")
 set(limit 1600)
 
 # ./dev lint: checks that need no compiled code.
-cairn_test(lint_format lint ${limit} COMMAND "${here}/format" "${root}")
 cairn_test(lint_layers lint ${limit} COMMAND "${here}/layers" "${root}")
 cairn_test(lint_paths lint ${limit} COMMAND "${here}/paths" "${root}")
 cairn_test(lint_durations lint ${limit} COMMAND "${here}/durations" "${root}/tests/durations.txt")
@@ -22,8 +21,8 @@ cairn_python_test(lint_fault_codes lint ${limit} style/reference_faults.py "${ro
 cairn_python_test(lint_hunt_keys lint ${limit} style/reference_hunt_keys.py "${root}")
 cairn_python_test(lint_availability lint ${limit} style/reference_availability.py "${root}")
 cairn_test(lint_openapi lint ${limit} COMMAND "${nodejs}" "${here}/openapi.mjs" "${root}/node/routes/openapi.yaml")
-foreach(language IN ITEMS python shell javascript)
-    cairn_python_test(lint_${language} lint ${limit} style/scripts.py "${root}" ${language})
+foreach(linter IN ITEMS format python shell javascript)
+    cairn_python_test(lint_${linter} lint ${limit} style/scripts.py "${root}" ${linter})
 endforeach()
 cairn_test(lint_pages_format lint ${limit} COMMAND "${nodejs}" "${root}/tests/browser/format.js")
 cairn_test(lint_pages_types lint ${limit} COMMAND "${nodejs}" "${here}/page_types.mjs")
@@ -36,13 +35,16 @@ cairn_test(lint_scripts_types lint ${limit}
             --explicit-package-bases --follow-imports=silent --python-version 3.11 --cache-dir=/dev/null "${root}/scripts")
 cairn_test(lint_python_client_types lint ${limit}
     COMMAND mypy --strict --python-version 3.8 --cache-dir=/dev/null "${root}/clients/python/cairn")
+cairn_test(lint_example_types lint ${limit}
+    COMMAND env MYPYPATH=docs/clients mypy --strict --cache-dir=/dev/null docs/clients/verify.py
+            docs/clients/against_redis.py)
 cairn_test(lint_checks lint ${limit} COMMAND "${here}/test_checks" "${CMAKE_C_COMPILER}" "${CMAKE_NM}" "${CMAKE_AR}")
 
 # The static analyzer takes most of clang-tidy's time, so lint_tidy runs it on changed files only.
-cairn_test(lint_tidy lint ${limit}
-    COMMAND "${here}/tidy" "${root}" "${PROJECT_BINARY_DIR}" NEEDS cairn_schema cairn_commit)
-cairn_test(lint_analyzer lint 3600
-    COMMAND env CAIRN_ANALYZE=all "${here}/tidy" "${root}" "${PROJECT_BINARY_DIR}" NEEDS cairn_schema cairn_commit)
+set(tidy style/tidy.py "${root}" "${PROJECT_BINARY_DIR}" NEEDS cairn_schema cairn_commit)
+cairn_python_test(lint_tidy lint ${limit} ${tidy})
+cairn_python_test(lint_analyzer lint 3600 ${tidy})
+set_property(TEST lint_analyzer APPEND PROPERTY ENVIRONMENT CAIRN_ANALYZE=all)
 
 # Checks of what was built.
 cairn_test(style_symbols style 60
@@ -51,6 +53,9 @@ cairn_test(style_symbols_proto style 60
     COMMAND "${here}/symbols" "${CMAKE_NM}" "$<TARGET_FILE:cairn_proto>" NEEDS cairn_proto)
 cairn_test(style_installed_manual style 60
     COMMAND "${here}/installed_manual" "${root}" "${CMAKE_COMMAND}" "${PROJECT_BINARY_DIR}")
+get_target_property(routes cairn_node SOURCES)
+list(FILTER routes INCLUDE REGEX "/node/routes/")
+set_source_files_properties(${routes} TARGET_DIRECTORY cairn_node PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 cairn_test(style_calls style 60
     COMMAND "${here}/calls" "${CMAKE_NM}" "$<TARGET_OBJECTS:cairn_node>" NEEDS cairn_node)
 cairn_python_test(style_cairnctl_reference style 60 style/reference_cairnctl.py "${root}" NEEDS cairnctl)

@@ -325,7 +325,8 @@ def check_or_update(name: str, update: str, blocks: Callable[[Path], Iterable[st
 
 
 def main() -> int:
-    return check_or_update(PAGE, UPDATE, lambda root: page_blocks(yaml.safe_load((root / SOURCE).read_bytes())))
+    return check_or_update(PAGE, UPDATE,
+                           lambda root: page_blocks(yaml.load((root / SOURCE).read_bytes(), yaml.CSafeLoader)))
 
 
 if __name__ == "__main__":

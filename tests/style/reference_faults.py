@@ -50,7 +50,7 @@ def read_tables(root: Path) -> tuple[dict[str, list[str]], dict[str, str]]:
 
 
 def check_compatible(text: str, codes: dict[str, list[str]], types: dict[str, str]) -> None:
-    schemas = yaml.safe_load(text)["components"]["schemas"]
+    schemas = yaml.load(text, yaml.CSafeLoader)["components"]["schemas"]
     numbers, signatures = schemas["FaultArguments"]["description"].split("By code:")
     lost = [code for code in schemas["FaultCode"]["enum"] if code not in codes]
     lost += [f"{name} as a number" for name in re.findall(r"`(\w+)`", numbers.split("Integers:")[1])
