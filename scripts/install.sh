@@ -13,9 +13,9 @@ LINT_PACKAGES=(clang-format-22 clang-tidy-22 flake8 mypy shellcheck python3 pyth
 # Fault injection by cairn-chaos.
 CHAOS_PACKAGES=(python3 iproute2 nftables iptables libfaketime strace e2fsprogs mount util-linux)
 
-# libcyaml-dev builds the first release, which the tests upgrade. redis-tools contains the server
-# too, and unlike redis-server does not start it. node-typescript is an old compiler, for the client.
-TEST_PACKAGES=(ccache clang-22 libclang-rt-22-dev llvm-22 lld curl libcyaml-dev libjemalloc2 protobuf-compiler
+# redis-tools contains the server too, and unlike redis-server does not start it. node-typescript is an old compiler,
+# for the client.
+TEST_PACKAGES=(ccache clang-22 libclang-rt-22-dev llvm-22 lld curl libjemalloc2 protobuf-compiler
     node-typescript python3-jsonschema python3-lz4 python3-protobuf python3-cryptography
     python3-pip python3-setuptools python3-wheel protoc-gen-go
     chromium-headless-shell poppler-utils openssl lua5.1 redis-tools age imagemagick)
@@ -200,37 +200,53 @@ install_missing() { # packages
     [[ -z $missing ]] || die "still missing or too old: ${missing//$'\n'/ }"
 }
 
+# Copies a tool's files from the cache into a folder. If they are not there, the command first makes them in the current
+# folder, which is empty.
+copy_cached() { # key folder command...
+    local entry=$CACHE/tools/$1 made code=0
+    if [[ ! -d $entry ]]; then
+        mkdir -p "$CACHE/tools"
+        made=$(mktemp -d "$entry.XXXXXX")
+        (cd "$made" && "${@:3}") || code=$?
+        # Another checkout may have been quicker.
+        ((code != 0)) || mv -T "$made" "$entry" 2>/dev/null || true
+        rm -rf "$made"
+    fi
+    ((code == 0)) && mkdir -p "$2" && cp -RP "$entry/." "$2"
+}
+
 has_program() { command -v "$1" >/dev/null || [[ -x build/tools/$1 ]]; }
+
+download_program() { # program folder package
+    say "extracting $1 from the Debian package $3"
+    apt-get -q -o Acquire::Retries=3 -o APT::Sandbox::User=root download "$3" &&
+        dpkg-deb --fsys-tarfile "$3"_*.deb | tar -x --strip-components=3 ".$2/$1" && rm "$3"_*.deb
+}
 
 # Extracts one program from a package whose installation would start a server.
 extract_program() { # program folder package
-    local folder
     if has_program "$1"; then return; fi
     if [[ -z $(newest_offered "$3") ]]; then apt_get update; fi
-    say "extracting $1 from the Debian package $3"
-    mkdir -p build/tools
-    folder=$(mktemp -d)
-    (cd "$folder" && apt-get -q -o Acquire::Retries=3 -o APT::Sandbox::User=root download "$3") ||
-        die "cannot download the package $3"
-    dpkg-deb --fsys-tarfile "$folder/$3"_*.deb |
-        tar -x -C "$folder" --strip-components=3 ".$2/$1"
-    mv "$folder/$1" "build/tools/$1"
-    rm -rf "$folder"
+    copy_cached "$1-$(newest_offered "$3")" build/tools download_program "$@" || die "cannot download the package $3"
 }
 
 # Node.js has its own list of certificate authorities, which lacks that of a company's proxy. apt uses the system's.
 run_npm() { NODE_EXTRA_CA_CERTS=${NODE_EXTRA_CA_CERTS:-/etc/ssl/certs/ca-certificates.crt} npm "$@"; }
 
+download_browser_tools() { # folder
+    say "installing the packages of tests/browser/package-lock.json"
+    cp "$1"/package{,-lock}.json . && run_npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
+}
+
 # The npm packages of tests/browser/package-lock.json: test tools, ESLint, and the sources of the
 # pages' vendored files. The build needs none of them.
 get_browser_tools() {
-    local tools=build/browser
+    local tools=build/browser key
     get_nodejs
     if cmp -s tests/browser/package-lock.json $tools/installed; then return; fi
-    say "installing the packages of tests/browser/package-lock.json"
-    mkdir -p $tools
-    cp tests/browser/package.json tests/browser/package-lock.json $tools/
-    if (cd $tools && run_npm ci --ignore-scripts --no-audit --no-fund --loglevel=error); then
+    rm -rf $tools
+    key=$(cat tests/browser/package{,-lock}.json | sha256sum | cut -c 1-16)
+    if copy_cached "npm-$key" $tools download_browser_tools "$PWD/tests/browser"; then
         cp tests/browser/package-lock.json $tools/installed
     else
         say "npm failed: the browser tests will be skipped"
@@ -289,6 +305,10 @@ install_workerd() {
         workerd@1.20270101.1
 }
 
+download_seaweedfs() { # version
+    from_conda_forge SeaweedFS "$PWD/conda" "seaweedfs=$1" && cp conda/bin/weed . && rm -rf conda
+}
+
 # The S3 service of the photo store's tests. Debian packages none.
 get_seaweedfs() {
     if [[ -x build/tools/seaweedfs/bin/weed ]] || command -v weed >/dev/null; then return; fi
@@ -296,14 +316,15 @@ get_seaweedfs() {
         say "SeaweedFS comes from conda-forge: without micromamba, the tests of S3 will be skipped"
         return
     fi
-    from_conda_forge SeaweedFS "$PWD/build/tools/seaweedfs" 'seaweedfs=4.18' ||
+    local version=4.18
+    copy_cached seaweedfs-$version build/tools/seaweedfs/bin download_seaweedfs $version ||
         say "micromamba failed: the tests of S3 will be skipped"
 }
 
-# The upgrade tests build earlier releases from the history, which a shallow clone lacks.
+# The upgrade tests build the previous release from the history, which a shallow clone lacks.
 get_history() {
     [[ $(git rev-parse --is-shallow-repository 2>/dev/null) == true ]] || return 0
-    say "fetching this shallow clone's history, for the earlier releases"
+    say "fetching this shallow clone's history, for the previous release"
     git fetch --quiet --unshallow || say "git failed: the upgrade tests will be skipped"
 }
 

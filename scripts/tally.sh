@@ -22,7 +22,11 @@ tally_ctest() { # preset exit-code ctest-output LastTest.log
     local -A cpu=()
     while read -r result name seconds; do
         case $result in
-        used) cpu[$name]=$seconds ;;
+        used)
+            cpu[$name]=$seconds
+            [[ $name =~ ^(integration_browser|lint_tidy|[a-z]*) ]]
+            say "$seconds 0 ${BASH_REMATCH[0]} ($1)" >>"$CPU_TIMES"
+            ;;
         passed)
             PASSED=$((PASSED + 1))
             if [[ ($1 == release || $name == lint_*) && -z ${CAIRN_ONLY-} ]]; then
@@ -65,6 +69,14 @@ tally_command() { # command...
     else
         FAILURES+=("$*")
     fi
+}
+
+# Prints the CPU time of the builds, and of the tests by the start of their names.
+tally_cpu() {
+    say
+    say 'CPU seconds:'
+    awk '{ used[$3 " " $4] += $1 + $2 } END { for (kind in used) printf "%5.0f  %s\n", used[kind], kind }' \
+        "$CPU_TIMES" | sort -nr
 }
 
 tally_summary() {

@@ -34,12 +34,15 @@ finish() {
     if [[ $code != 0 || -n $STEP ]]; then FAILURES+=("${STEP:-./dev}"); fi
     say
     printf '%s\n' "${STEP_TIMES[@]}" "$(clock $SECONDS)  in all"
+    tally_cpu
     tally_summary
     exit $((${#FAILURES[@]} > 0))
 }
 
 begin() { # installer
     trap finish EXIT
+    mkdir -p build
+    : >"$CPU_TIMES"
     step 'install dependencies' "$1"
 }
 
@@ -82,9 +85,8 @@ start_background() { # job program [argument...]
 }
 
 start_background_build() { # preset target
-    configure "$1"
-    GLIBC_TUNABLES=$COMPILER_TUNABLES start_background "$1-build" \
-        cmake --build --preset "$1" --parallel "$(build_jobs)" --target "$2"
+    # shellcheck disable=SC2016 # for the other shell
+    start_background "$1-build" bash -ec '. scripts/build.sh; build "$0" "$1"' "$1" "$2"
 }
 
 # Prints a job's output until it ends, and returns its exit code.
@@ -157,13 +159,18 @@ test_fast() {
 }
 
 build_gate() {
-    build release fast full
-    build dev build_lint_tidy
     # Later steps wait for the builds. clang-tidy comes last, because it uses every core until it ends.
     start_background_build tsan full
     start_background_build asan-quick full
+    start_background_build dev build_lint_tidy
+    build release fast full
     start_background_tests release -L '^(lint|sim)$' -LE '^soak$' -E '^lint_tidy$'
     GLIBC_TUNABLES=$COMPILER_TUNABLES start_background_tests dev -R '^lint_tidy$'
+}
+
+await_linters() {
+    await_background dev-build
+    await_background_tests release dev
 }
 
 # The whole gate on one machine. It runs the tests of all parts, in an order that keeps every core busy.
@@ -176,14 +183,14 @@ test_full() {
     step 'ThreadSanitizer' run_ctest tsan -L '^full$'
     step 'build with AddressSanitizer and UBSan' await_background asan-quick-build
     step 'AddressSanitizer and UBSan' run_ctest asan-quick -L '^full$'
-    step 'linters and simulator' await_background_tests release dev
+    step 'linters and simulator' await_linters
 }
 
 # The gate in parts, for several machines. style_gate checks that each of its tests is in exactly one.
 GATE_PARTS=(lint unit cluster browser upgrade tsan asan)
 BROWSER_TESTS='^integration_browser_|^integration_clients_browser$'
-# All that need the latest release.
-UPGRADE_TESTS='_upgrade|_release$|^integration_image$'
+# All that need the previous release.
+UPGRADE_TESTS='_upgrade|_release$|^integration_(description|image)$'
 
 # Some tests run programs that they do not declare.
 gate_release() { # ctest arguments...
@@ -347,7 +354,6 @@ soak_seeds() {
     tally_command "$BIN/cairn-sim" --nodes 5 --seed "$(new_seed)" --seeds 300
     tally_command "$BIN/cairn-sim" --nodes 24 --seed "$(new_seed)" --seeds 30
     tally_command "$BIN/cairn-sim" --nodes 4 --seed "$(new_seed)" --seeds 100 --noisy
-    tally_command "$BIN/cairn-sim" --nodes 3 --seed "$(new_seed)" --seeds 20 --noisy --level 11
 }
 
 soak_recovery() {

@@ -2,7 +2,7 @@
 # GCC, CMake and Node.js, which Debian 12 and 13 have only in older versions. Those on the PATH are used if they are new
 # enough. Otherwise they come from conda-forge, into a folder that all checkouts share. Sourced by ./dev.
 
-TOOLCHAIN=${XDG_CACHE_HOME:-${HOME-$PWD/build}/.cache}/cairn/toolchain
+TOOLCHAIN=$CACHE/toolchain
 PATH=$TOOLCHAIN/bin:$PATH
 
 from_conda_forge() { # title folder package...

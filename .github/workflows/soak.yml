@@ -27,7 +27,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # the tests build earlier releases
+          fetch-depth: 0 # the tests build the previous release
           persist-credentials: false
       - uses: ./.github/actions/prepare
       - uses: mamba-org/setup-micromamba@v3

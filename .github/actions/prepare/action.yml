@@ -1,8 +1,8 @@
 name: Prepare the container
-description: Lets git use the checkout, and keeps a compiler cache between runs.
+description: Lets git use the checkout, and keeps the caches of builds and linters between runs.
 inputs:
   cache:
-    description: The name of the compiler cache. Without one, nothing is kept.
+    description: The name of the cache. Without one, nothing is kept.
     default: ""
 runs:
   using: composite
@@ -11,11 +11,15 @@ runs:
     - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       shell: bash
     - if: inputs.cache
-      run: printf '%s\n' CCACHE_DIR=/var/cache/ccache CCACHE_MAXSIZE=300M >>"$GITHUB_ENV"
+      run: printf '%s\n' XDG_CACHE_HOME=/var/cache/dev CCACHE_MAXSIZE=300M >>"$GITHUB_ENV"
       shell: bash
     - if: inputs.cache
       uses: actions/cache@v5
       with:
-        path: /var/cache/ccache
+        path: |
+          /var/cache/dev/ccache
+          /var/cache/dev/cairn/earlier
+          /var/cache/dev/cairn/lint
+          /var/cache/dev/cairn/lto
         key: ${{ inputs.cache }}/${{ github.sha }}
         restore-keys: ${{ inputs.cache }}/
