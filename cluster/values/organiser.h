@@ -26,7 +26,6 @@ enum organiser_limit {
     ORGANISER_LIMIT_REQUESTS, /* pending at a time */
     ORGANISER_LIMIT_CHANGES,  /* the rate of changes */
     ORGANISER_LIMIT_BYTES,    /* the rate at which files and definitions are logged */
-    ORGANISER_LIMIT_VERSIONS, /* waiting for their epoch, below LEVEL_VERSIONS */
     ORGANISER_LIMIT_FILES,    /* the space for all organisers' files */
 };
 

@@ -341,6 +341,17 @@ static void reply_checked(const struct call *call, struct hunt_reading *reading)
     routes_reply(call->request, &text);
 }
 
+/* The previous release would serve a newer display key, but drop it when the hunt is edited through
+ * one of its nodes. */
+static bool admit_display(const struct call *call, const struct definition *definition)
+{
+    const struct hunt_key *key =
+        hunt_display_above(definition, cluster_level(node_cluster(call->routes->node)));
+    if (key != NULL)
+        routes_refuse_level(call, key->path, fault_field("`%s`", key->path).text, key->level);
+    return key == NULL;
+}
+
 static void on_photos_refreshed(const struct call *call, void *state)
 {
     char why[PHOTOS_TEXT_BYTES];
@@ -369,7 +380,8 @@ static void handle_definition(const struct call *call, struct hunt_reading *read
 {
     const struct hunt *hunt =
         system_state_find_hunt(routes_system_state(call->routes), reading->name.text);
-    if (!routes_admit_preconditions(call, hunt) || !admit_photos(call, hunt, reading->definition))
+    if (!admit_display(call, reading->definition) || !routes_admit_preconditions(call, hunt) ||
+        !admit_photos(call, hunt, reading->definition))
         return;
     if (reading->dry_run)
         reply_checked(call, reading);

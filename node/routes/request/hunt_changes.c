@@ -106,10 +106,7 @@ static void refuse_missing(struct http_request *request, const struct effect *de
     const struct http_problem problem = {
         .status = 503,
         .code = "ranges_unavailable",
-        .detail =
-            defined->defined.version != 0
-                ? "the new version was cancelled because some ranges did not accept it in time"
-                : "nothing was changed, because some ranges have no quorum",
+        .detail = "nothing was changed, because some ranges have no quorum",
     };
     routes_refuse_ranges(request, &problem, defined->defined.missing,
                          defined->defined.missing_count);

@@ -45,10 +45,6 @@ bool routes_refuse_limit(struct http_request *request, const struct effect *defi
                          "and pictures",
                          wait_ms);
         return true;
-    case ORGANISER_LIMIT_VERSIONS:
-        refuse_throttled(request, "versions", "too many versions are waiting for the next epoch",
-                         wait_ms);
-        return true;
     case ORGANISER_LIMIT_FILES:
         routes_refuse(request, 422, "full", NULL,
                       "the cluster has no room for more of its organisers' files; delete some, or "
