@@ -91,7 +91,7 @@ foreach(name IN ITEMS against backup backup_command capacity clients codes contr
                       zones)
     cairn_script_test(${name} NEEDS ${all_programs})
 endforeach()
-foreach(name IN ITEMS backup_command migration reload stored_data)
+foreach(name IN ITEMS backup_command migration reload stored_data system_group)
     cairn_script_test(${name} --long AS long TIMEOUT_S 900)
 endforeach()
 cairn_script_test(photo_store $<TARGET_FILE:unit_photo_store> NEEDS unit_photo_store)

@@ -1,5 +1,5 @@
 """Five nodes, of which two have no replica of the system group: each names its leader and reads its own writes, and
-the survivors keep taking traffic when the group loses its quorum."""
+the survivors keep taking traffic when the group loses its quorum. --long moves the group more often."""
 
 import json
 import os
@@ -8,7 +8,7 @@ from contextlib import ExitStack
 from typing import Any
 
 from harness import Answer, Cluster, Node, cairnctl, insist, metric, send, wait_until
-from harness.cases import fixture, main
+from harness.cases import ARGUMENTS, fixture, main
 
 HUNT = {"hunt": "park", "plane": "flat", "join": {"code": "K7QXM2PLRA4T", "max": 50},
         "treasures": [{"id": "gate", "at": {"x": 0, "y": 0}, "radius": 10, "points": 1}]}
@@ -63,7 +63,7 @@ def test_changes_succeed_while_a_followers_replica_moves(nodes: dict[str, Node])
     for number in range(12):  # so that a new replica waits a while for its snapshot
         name = f"large{number}"
         put(nodes["n1"], f"/v1/hunts/{name}", {"hunt": name, "plane": "flat", "treasures": treasures})
-    for _ in range(4):
+    for _ in range(4 if "--long" in ARGUMENTS else 1):
         voters = await_named_leader(nodes)
         leader = get(nodes["n1"], "/v1/cluster")["system"]["leader"]
         leaving = next(name for name in voters if name != leader)
