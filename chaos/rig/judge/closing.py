@@ -21,7 +21,7 @@ def check(timeline: Timeline, findings: Findings) -> int:
     """Returns the number of actions that the closing time before the confirmed one would have decided otherwise."""
     decided = 0
     for receipt in timeline.receipts.values():
-        if receipt.outcome in NOT_RATED or is_grant(receipt.line) or receipt.sent_us < timeline.holds_us:
+        if receipt.outcome in NOT_RATED or is_grant(receipt.line):
             continue
         *earlier, confirmed = (one for one in timeline.versions if one.confirmed_us < receipt.sent_us)
         possible = timeline.possible_versions(confirmed.number, receipt.stamp_us)
