@@ -110,10 +110,10 @@ uint32_t placement_voters(uint32_t replicas, uint32_t nodes);
  * if there are two nodes. Two voters could not tolerate the loss of either. */
 uint32_t placement_copies(uint32_t replicas, uint32_t nodes);
 
-/* A replica to add, below LEVEL_MOVES (later: plan.h). placement_next() finds a group, the system
- * group first, with fewer than `wanted` replicas on `nodes`, and picks the node with the fewest
- * replicas; a tie goes to the earliest in `nodes`. Replicas on other nodes are neither counted nor
- * removed. It returns false if no group both needs and can hold another. */
+/* A replica to add, with `replicas: 1` (otherwise: plan.h). placement_next() finds a group, the
+ * system group first, with fewer than `wanted` replicas on `nodes`, and picks the node with the
+ * fewest replicas; a tie goes to the earliest in `nodes`. Replicas on other nodes are neither
+ * counted nor removed. It returns false if no group both needs and can hold another. */
 struct placement_step {
     uint32_t group_index;
     uint64_t node;

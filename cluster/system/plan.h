@@ -1,7 +1,7 @@
 /* cluster/system/plan.h -- Rebalancing planner: picks the next placement changes for the system
  * group's leader to propose.
  *
- * It is pure, and replaces placement_next() from LEVEL_MOVES on. A round handles these cases in
+ * It is pure, and used unless `replicas` is 1 (placement_next()). A round handles these cases in
  * order, to the system group before the ranges:
  *
  *   1. A group has too few replicas on usable nodes: add one on another node.
