@@ -26,6 +26,11 @@ def check(verdict, name):
     return next(one for one in verdict["promises"] if one["id"] == name)
 
 
+def verdict_of(make):
+    """Many cases use the recording as it is, which is judged only once."""
+    return PLAIN if make is recording else judge(make())
+
+
 def keeping(evidence, line=lambda line: True, page=lambda page: True):
     evidence.history = list(filter(line, evidence.history))
     evidence.pages = list(filter(page, evidence.pages))
@@ -169,7 +174,7 @@ class Statuses(unittest.TestCase):
         for one in CHECKS:
             with self.subTest(one.id):
                 exercised, detail, *_ = CASES[one.id]
-                result = check(judge(exercised()), one.id)
+                result = check(verdict_of(exercised), one.id)
                 self.assertEqual((result["status"], result["checked"]), ("passed", True), result)
                 self.assertIn(detail, result["detail"])
 
@@ -177,7 +182,7 @@ class Statuses(unittest.TestCase):
         for one in CHECKS:
             for number, make in enumerate(CASES[one.id][2:]):
                 with self.subTest(one.id, number=number):
-                    result = check(judge(make()), one.id)
+                    result = check(verdict_of(make), one.id)
                     self.assertEqual((result["status"], result["checked"], result["detail"]),
                                      ("not exercised", False, f"needs {one.needs}"))
 

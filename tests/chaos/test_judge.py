@@ -3,29 +3,21 @@ promise at a time, and the judge must name that promise. Another run's folder ma
 
     test_judge.py [FOLDER]"""
 
-import copy
-import json
-import lzma
 import unittest
 from pathlib import Path
 from typing import Any, Callable
 
+from chaos.recordings import recording
 from harness.cases import ARGUMENTS, main
 from judge.evidence import Evidence, read
 from judge.verdict import judge
-
-HERE = Path(__file__).resolve().parent
-
 
 Json = dict[str, Any]
 FOLDER = Path(ARGUMENTS[0]) if ARGUMENTS else None
 
 
 def good() -> Evidence:
-    if FOLDER is not None:
-        return read(FOLDER)
-    stored = json.loads(lzma.decompress((HERE / "good.json.xz").read_bytes()))
-    return Evidence(stored["run"], stored["history"], stored["pages"])
+    return recording() if FOLDER is None else read(FOLDER)
 
 
 GOOD = good()
@@ -35,8 +27,7 @@ class Copy:
     """The history, to be broken."""
 
     def __init__(self) -> None:
-        self.evidence = Evidence(copy.deepcopy(GOOD.run), copy.deepcopy(GOOD.history),
-                                 copy.deepcopy(GOOD.pages))
+        self.evidence = good()
 
     def answered(self, *outcomes: str, phase: str = "play", at: int = 0) -> Json:
         """A line with such an answer."""

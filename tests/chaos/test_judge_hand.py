@@ -3,13 +3,11 @@ one rule at a time. Another run's folder may be given.
 
     test_judge_hand.py [FOLDER]"""
 
-import copy
-import json
-import lzma
 import unittest
 from pathlib import Path
 from typing import Any, Callable
 
+from chaos.recordings import recording
 from harness.cases import ARGUMENTS, main
 from judge import erasures, frozen
 from judge.evidence import Evidence, gather, may_be_judged_late, read
@@ -19,18 +17,12 @@ from judge.replay import Replay
 from judge.rules import Claim, Player
 from judge.verdict import judge
 
-HERE = Path(__file__).resolve().parent
-
-
 Json = dict[str, Any]
 FOLDER = Path(ARGUMENTS[0]) if ARGUMENTS else None
 
 
 def good() -> Evidence:
-    if FOLDER is not None:
-        return read(FOLDER)
-    stored = json.loads(lzma.decompress((HERE / "hand.json.xz").read_bytes()))
-    return Evidence(stored["run"], stored["history"], stored["pages"])
+    return recording("hand") if FOLDER is None else read(FOLDER)
 
 
 GOOD = good()
@@ -41,8 +33,7 @@ class Copy:
     """The history, to be broken."""
 
     def __init__(self) -> None:
-        self.evidence = Evidence(copy.deepcopy(GOOD.run), copy.deepcopy(GOOD.history),
-                                 copy.deepcopy(GOOD.pages))
+        self.evidence = good()
 
     def bodies(self, page: str) -> list[Json]:
         return [one["body"] for one in self.evidence.shown(page)]
@@ -255,7 +246,7 @@ class Judge(unittest.TestCase):
             findings = Findings()
             replay = Replay(GOOD, gather([sent]), Hand(GOOD, Findings()), findings)
             epoch = int(held["result"]["epoch"])
-            replay.hold(epoch, {**held, "invoked_us": held["returned_us"] - took_us})
+            replay.hold(epoch, {**held, "invoked_us": held["returned_us"] - took_us, "single_attempt": False})
             bucket = tokens * GOOD.run["hunt"]["rate"]["per_ms"] * 1000, int(held["result"]["hlc"]) >> 12
             replay.players[held["player"]] = Player(held["player"], held["result"]["range"], epoch, bucket=bucket)
             replay.step(epoch, gather([sent])[sent["player"], sent["seq"]])

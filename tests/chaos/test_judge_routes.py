@@ -64,7 +64,8 @@ class Violations(unittest.TestCase):
         self.detects(lambda hunt: hunt.update(late_ms=1), r"\w+( [\w-]+)?", "ended")
 
     def test_a_late_claim_that_is_ended_too_soon(self) -> None:
-        self.detects(lambda hunt: hunt.update(late_ms=2 * hunt["late_ms"]), "ended", "")
+        """Much more time would also make the recording's last pause count, whose findings would hide these."""
+        self.detects(lambda hunt: hunt.update(late_ms=hunt["late_ms"] + 120), "ended", "")
 
     def test_a_run_without_late_claims_on_prizes_is_inconclusive(self) -> None:
         history = [line for line in STORED["history"] if line.get("result", {}).get("outcome") != "closed"]

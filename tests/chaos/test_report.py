@@ -1,11 +1,14 @@
 """The report and the terminal output of `cairn-chaos judge`, for recorded runs."""
 
+import io
 import json
 import re
+import runpy
 import subprocess
 import sys
 import tempfile
 import unittest
+from contextlib import redirect_stderr, redirect_stdout
 from html.parser import HTMLParser
 from pathlib import Path
 from unittest.mock import patch
@@ -21,6 +24,7 @@ from report.series import silence
 from report.violations import RAW_MAX
 
 COMMAND = [sys.executable, str(SOURCE / "chaos/rig/cairn-chaos"), "judge"]
+MAIN = runpy.run_path(COMMAND[1])["main"]  # a process would compile the rig again for each case
 HOSTILE = "<img src=x>\"'&amp;\x1b[2J"
 
 
@@ -57,13 +61,14 @@ class Command(unittest.TestCase):
     def report(self, evidence, code):
         """Returns the terminal's text and the page, all of whose links must lead somewhere."""
         store(evidence, self.folder)
-        done = subprocess.run([*COMMAND, self.folder], capture_output=True, text=True, check=False)
-        self.assertEqual((done.returncode, done.stderr), (code, ""))
+        with patch("sys.argv", [*COMMAND[1:], str(self.folder)]), redirect_stdout(io.StringIO()) as output, \
+                redirect_stderr(io.StringIO()) as errors:
+            self.assertEqual((MAIN(), errors.getvalue()), (code, ""))
         page = Page((self.folder / "report.html").read_text())
         for link in page.values("href"):
             self.assertTrue(link[1:] in page.values("id") if link[0] == "#" else (self.folder / link).exists(), link)
         self.assertEqual(page.values("src"), [])
-        return done.stdout, page
+        return output.getvalue(), page
 
     def test_a_check_without_its_fault_is_not_shown_as_passed(self):
         terminal, page = self.report(recording(), 0)

@@ -170,7 +170,7 @@ def check_hunt(evidence: Evidence, findings: Findings, timed: Findings) -> tuple
         given=sum("award" in one.line for one in won),
         repeated=sum(one.page["body"]["status"] == 504 for one in timeline.requests), final_boards=finals.compared,
         closing_actions=closing_actions, settled=len(decided),
-        ended=any(page["body"].get("final") for page in finals.boards))
+        ended=int(any(page["body"].get("final") for page in finals.boards)))
 
 
 def check(evidence: Evidence, findings: Findings, timed: Findings) -> tuple[set[Stamp], Coverage]:
