@@ -1,5 +1,11 @@
-foreach(variant IN ITEMS node browser sync asyncio)
+foreach(variant IN ITEMS node sync)
     cairn_python_test(integration_clients_${variant} integration 240 clients/test_conformance.py ${variant}
+        NEEDS cairnd)
+endforeach()
+foreach(variant IN ITEMS browser asyncio)
+    cairn_python_test(integration_clients_${variant} integration 240 clients/test_conformance.py ${variant} --transport
+        NEEDS cairnd)
+    cairn_python_test(integration_clients_${variant}_long integration 240 clients/test_conformance.py ${variant}
         NEEDS cairnd)
 endforeach()
 cairn_python_test(unit_clients_versions unit 20 clients/test_versions.py)

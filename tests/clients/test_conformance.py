@@ -1,11 +1,13 @@
 """The conformance suite: one variant of a client, installed from its built package, against three real nodes.
 
-    test_conformance.py node|browser|sync|asyncio|dotnet
+    test_conformance.py node|browser|sync|asyncio|dotnet [--transport]
+
+--transport omits the cases of numbering and batching. It is for a variant that shares that code with another.
 """
 
 from clients import batching, failures, numbering, operations
-from harness.cases import main
+from harness.cases import ARGUMENTS, main
 
 if __name__ == "__main__":
-    main([case for module in (operations, numbering, batching, failures) for name, case in vars(module).items()
-          if name.startswith("test_") and case])
+    modules = (operations, failures) if "--transport" in ARGUMENTS else (operations, numbering, batching, failures)
+    main([case for module in modules for name, case in vars(module).items() if name.startswith("test_") and case])
