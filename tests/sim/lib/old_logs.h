@@ -94,7 +94,7 @@ static inline void old_learn(uint32_t ranges)
     system_state_free(system);
 }
 
-/* `kind` is ACTIVATE or CANCEL. */
+/* `kind` is ACTIVATE, CANCEL or CONFIRM. */
 static inline void old_decide(enum record_kind kind, uint64_t epoch)
 {
     struct system_state *system = old_system();
@@ -155,6 +155,8 @@ static inline void old_create(struct definition *definition)
 {
     old_define(definition);
     old_roll_out(OLD_ALL);
+    if (sim->founding_level >= LEVEL_VERSIONS)
+        old_decide(RECORD_CONFIRM, sim_epoch(sim) + 1);
     old_close(OLD_ALL);
 }
 

@@ -1,6 +1,7 @@
 /* tests/sim/cluster/step/hunts/test_old_data.c -- Rollouts, prizes, pauses and boards that an
  * earlier release left half done, after the migration. */
 #include "cluster/hunt_numbers.h"
+#include "cluster/system/hunt_versions.h"
 #include "tests/sim/lib/old_logs.h"
 
 constexpr uint32_t EPOCH_MS = 500;
@@ -414,6 +415,9 @@ static void begin_final(uint32_t level)
 static void assert_stays_final(void)
 {
     const uint64_t first = sim_epoch(sim) - 1;
+    struct system_state *system = old_system();
+    assert_true(hunt_is_final(old_hunt(system), EPOCH_MS, first));
+    system_state_free(system);
     migrate();
     play_settle(&play, sim_epoch(sim) + 1);
     for (uint64_t epoch = first; epoch < sim_epoch(sim) - 1; epoch++) {
