@@ -131,5 +131,6 @@ export function fetchNeighbours(hunt, { player, token }) {
  * @returns {Promise<import("./game.js").Page>}
  */
 export function poll(hunt, { player, token }) {
-  return ask(`/v1/hunts/${hunt}/players/${player}?info=true&neighbours=${NEIGHBOURS}`, { token });
+  const path = /** @type {const} */ (`/v1/hunts/${hunt}/players/${player}?info=true&neighbours=${NEIGHBOURS}`);
+  return /** @type {Promise<import("./game.js").Page>} */ (ask(path, { token }));
 }

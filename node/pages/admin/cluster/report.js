@@ -60,9 +60,9 @@ export async function readCluster(request, node, withHistory) {
     const warnings = body.code === "not_ready" ? await readWarnings(request, node).catch(() => []) : [];
     throw new NoReport([...new Set([body.detail ?? `HTTP ${status}`, ...warnings])]);
   }
-  // The node is not in the cluster at present, so its view is old.
-  if (body.health.state === "unknown") throw new NoReport(await readWarnings(request, node));
   const cluster = /** @type {Api.Cluster} */ (body);
+  // The node is not in the cluster at present, so its view is old.
+  if (cluster.health.state === "unknown") throw new NoReport(await readWarnings(request, node));
   cluster.members.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
   return cluster;
 }
