@@ -362,7 +362,7 @@ TEST(seqs_with_gaps_or_out_of_order_are_judged_as_they_arrive)
     struct stage stage;
     stage_init(&stage, 5);
     stage_activate(&stage);
-    static const uint32_t seqs[] = {9, 3, SEQ_MAX, 1, 5};
+    static const uint32_t seqs[] = {9, 3, SEQ_FREE_MAX, 1, 5};
     for (int32_t i = 0; i < 5; i++)
         assert_int_equal(stage_click(&stage, 1, seqs[i], 1000 * i).outcome, OUTCOME_FOUND);
     for (int32_t i = 0; i < 5; i++) {
@@ -373,7 +373,7 @@ TEST(seqs_with_gaps_or_out_of_order_are_judged_as_they_arrive)
     }
     assert_int_equal(receipt_status(&stage, 1, 2), STATUS_NOT_FOUND);
     assert_int_equal(receipt_status(&stage, 1, 0), STATUS_NOT_FOUND);
-    assert_int_equal(stage_page(&stage, 1)->last_seq, SEQ_MAX);
+    assert_int_equal(stage_page(&stage, 1)->last_seq, SEQ_FREE_MAX);
     stage_fini(&stage);
 }
 

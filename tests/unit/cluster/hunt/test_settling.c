@@ -85,6 +85,10 @@ static enum status settle_status(struct play *play, uint64_t through)
     play->settlement.winners = play->winners;
     play->settlement.reactions = play->reactions;
     play->settlement.settled_digest = through * 31;
+    const struct moment moment = stage_next(&play->stage);
+    play->settlement.hlc = moment.hlc;
+    play->settlement.log_index = moment.log_index;
+    play->stage.hlc += engine_undecided(play->stage.engine, through);
     const enum status status = engine_settle(play->stage.engine, &play->settlement);
     play->settlement = (struct engine_settlement){0};
     return status;
@@ -412,7 +416,7 @@ TEST(awarded_counts_never_decrease_and_are_listed)
     settle(&play);
     next_epoch(&play);
     award(&play, 2, 4);
-    award(&play, 3, 1); /* no such treasure */
+    award(&play, TREASURE_NUMBERS_MAX, 1);
     settle(&play);
     assert_true(engine_tally(play.stage.engine)->ignored == 2);
     struct engine_awarded list[2] = {{0}};
@@ -425,6 +429,21 @@ TEST(awarded_counts_never_decrease_and_are_listed)
     assert_int_equal(list[1].treasure, 2);
     assert_int_equal(list[1].awarded, 5);
     play_fini(&play);
+}
+
+TEST(the_awards_of_a_treasure_that_is_not_known_yet_count_from_level_12)
+{
+    for (uint32_t level = LEVEL_VERSIONS - 1; level <= LEVEL_VERSIONS; level++) {
+        struct play play;
+        play_init(&play, 3);
+        stage_set_level(&play.stage, level);
+        stage_activate(&play.stage);
+        next_epoch(&play);
+        award(&play, 3, 1);
+        settle(&play);
+        assert_int_equal(engine_tally(play.stage.engine)->ignored, level < LEVEL_VERSIONS);
+        play_fini(&play);
+    }
 }
 
 /* Boards. */
@@ -496,10 +515,11 @@ TEST(boards_count_an_award_from_the_epoch_that_settled_it)
 
 /* Candidates. */
 
-TEST(candidates_are_the_earliest_claims_within_the_remaining_supply)
+TEST(at_level_1_candidates_are_the_earliest_claims_within_the_remaining_supply)
 {
     struct play play;
     play_init(&play, 3);
+    stage_set_level(&play.stage, LEVEL_FIRST);
     play.stage.treasures[0].supply = 3;
     play.stage.treasures[2].supply = 1;
     stage_activate(&play.stage);
