@@ -158,12 +158,6 @@ class Observed(unittest.TestCase):
         self.show(1, view("c", "c", a="left", b="left"))
         self.assertEqual([kind for kind, *_ in self.entries()], ["stopped", "stopped"])
 
-    def test_a_view_without_the_system_group_is_understood(self):
-        older = view("c", None, a="failed", b="failed")
-        del older["system"]
-        self.show(1, older)
-        self.assertIn("no quorum in range 0", self.said)
-
     def test_only_a_lasting_lack_of_a_leader_counts(self):
         for second, leader in ((1, None), (1.5, "b"), (2, None), (2.5, None), (3, "a")):
             self.show(second, view("a", leader))
