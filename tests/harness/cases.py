@@ -115,12 +115,19 @@ class _Run:
             print(f"{result} {case.__name__} ({time.monotonic() - began:.1f} s)", flush=True)
 
 
+def _run_parallel(run: _Run, cases: Sequence[Function]) -> None:
+    """Reports every failure, not only the first."""
+    with ThreadPoolExecutor(len(cases)) as pool:
+        errors = [error for done in [pool.submit(run.case, case) for case in cases] if (error := done.exception())]
+    if errors:
+        raise BaseExceptionGroup("cases failed", errors)
+
+
 def _run_functions(cases: Sequence[Function], parallel: bool) -> int:
     run = _Run()
     try:
         if parallel:
-            with ThreadPoolExecutor(len(cases)) as pool:
-                list(pool.map(run.case, cases))
+            _run_parallel(run, cases)
         else:
             for number, case in enumerate(cases):
                 run.keep_only(_fixtures_of(cases[number:]))

@@ -12,7 +12,7 @@ import signal
 import time
 from contextlib import ExitStack
 
-from harness import Node, cairnctl, request, wait_until
+from harness import Failure, Node, cairnctl, request, wait_until
 from harness.cases import ARGUMENTS, main
 from stored.answers import compare
 from stored.directory import stored_nodes
@@ -40,6 +40,13 @@ def assert_migrated(nodes: list[Node], sample: str) -> None:
     compare(nodes[-1], expected_answers(sample), sample, retry=True)
 
 
+def first_to_log(nodes: list[Node], step: str) -> Node:
+    try:
+        return wait_until(step, lambda: next((node for node in nodes if step in node.whole_log()), None), pause_s=0.005)
+    except Failure as failure:
+        raise Failure("\n".join([str(failure), *(node.whole_log() for node in nodes)])) from None
+
+
 def kill_at(sample: str, kills: list[tuple[str, bool]]) -> bool:
     """At each step, kills the first node that logs it, or all. Returns false if the first kill came too late: after
     the next level had been logged, too."""
@@ -49,15 +56,14 @@ def kill_at(sample: str, kills: list[tuple[str, bool]]) -> bool:
         for node in nodes:
             node.start()
         for step, everyone in kills:
-            first = wait_until(step, lambda step=step: [node for node in nodes if step in node.whole_log()][:1],
-                               pause_s=0.002)
-            victims = nodes if everyone else first
+            first = first_to_log(nodes, step)
+            victims = nodes if everyone else [first]
             for node in victims:
                 node.signal(signal.SIGKILL)
             for node in victims:
                 node.wait_exit()
             if on_time is None:
-                on_time = not any(later in first[0].whole_log() for later in steps[steps.index(step) + 2:])
+                on_time = not any(later in first.whole_log() for later in steps[steps.index(step) + 2:])
             for node in victims:
                 node.start()
         assert_migrated(nodes, sample)

@@ -25,6 +25,9 @@ LATE = ["--allow-clock-jump"]
 
 def recorded_answers(sample: str, name: str = "answers.json") -> Answers:
     answers: Answers = json.loads(Path(STORED, sample, name).read_text(encoding="utf-8"))
+    for question, (_, answer) in answers.items():
+        if sample in KILLED and question.startswith("/v1/hunts/cups/players/"):
+            del answer["final_epoch"]  # any release settles a pending prize when the sample is opened
     return answers
 
 
