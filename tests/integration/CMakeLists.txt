@@ -49,9 +49,10 @@ foreach(name IN ITEMS bad_clients engine_bench tls tool_limits tools_ctl tools_l
 endforeach()
 
 cairn_fewer_rounds(bad_clients CAIRN_ATTACK_RATE=200)
-cairn_fewer_rounds(cluster_kill CAIRN_KILLS=8)
+cairn_fewer_rounds(cluster_kill CAIRN_KILLS=5)
 cairn_fewer_rounds(cluster_pause CAIRN_PAUSES=1)
-cairn_fewer_rounds(kill CAIRN_KILLS=25)
+cairn_fewer_rounds(disk_errors CAIRN_FAILURES=2)
+cairn_fewer_rounds(kill CAIRN_KILLS=12)
 cairn_fewer_rounds(power CAIRN_CUTS=6)
 if(CAIRN_SANITIZE STREQUAL "thread")
     set_property(TEST integration_snapshot_kill APPEND PROPERTY ENVIRONMENT CAIRN_KILLS=2)

@@ -3,7 +3,8 @@
  * A snapshot that runs out of space only fails.
  *
  * strace injects the errors, counting calls per thread; skipped (77) if it is missing or may not
- * trace. CAIRN_SEED determines delays and claims. */
+ * trace. CAIRN_SEED determines delays and claims, and CAIRN_FAILURES how often the log's fsync
+ * fails. */
 #include <dirent.h>
 #include <pthread.h>
 #include <signal.h>
@@ -17,6 +18,7 @@
 #include "cluster/values/effects.h"
 #include "node/store/snapshots.h"
 #include "node/store/store.h"
+#include "tests/lib/environment.h"
 #include "tests/lib/exit_code.h"
 #include "tests/lib/process_compare.h"
 #include "tests/lib/process_single.h"
@@ -28,7 +30,6 @@
 #define WRITE_LOG   "--write-log"
 #define OPEN_LOG    "--open-log"
 #define WRITE_TABLE "--write-table"
-#define FAILURES    5
 #define SYNCS_MIN   8 /* not counting those at startup */
 #define SYNCS_MAX   80
 #define WITHIN_MS   30000
@@ -389,7 +390,7 @@ TEST_WITH(a_log_that_cannot_be_synced_stops_the_node_and_loses_nothing, single_s
     process_start(&test->process);
     load_put_hunt(&test->process);
     process_kill(&test->process);
-    for (uint32_t i = 0; i < FAILURES; i++) {
+    for (uint32_t i = 0; i < environment_number("CAIRN_FAILURES", 5); i++) {
         char inject[64];
         (void)snprintf(inject, sizeof inject, "fdatasync:error=EIO:when=%u",
                        (unsigned)rng_between(&test->rng, SYNCS_MIN, SYNCS_MAX));

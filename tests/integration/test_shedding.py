@@ -2,7 +2,7 @@
 
     test_shedding.py [--tls] [--long]
 
-Without --long the larger loads are scaled down. Nothing here asserts a latency."""
+Without --long, loads are scaled down and two variants are left out. Nothing here asserts a latency."""
 
 import asyncio
 import json
@@ -139,6 +139,7 @@ class Connections(Case):
     async def test_idle_connections_lock_nobody_out(self) -> None:
         await self.beside(Idle)
 
+    @only_if(LONG)
     async def test_silent_connections_lock_nobody_out(self) -> None:
         await self.beside(Silent)
 
@@ -317,6 +318,7 @@ class Joins(Case):
     async def test_a_forged_header_is_charged_to_its_sender(self) -> None:
         await self.assert_charged_to_x(self.node({"http.trusted_proxies": f"{PROXY}/32"}), X, "")
 
+    @only_if(LONG)
     async def test_a_forged_header_is_charged_to_its_sender_if_no_proxy_is_trusted(self) -> None:
         await self.assert_charged_to_x(self.node(), X, "")
 
