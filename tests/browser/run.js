@@ -7,17 +7,18 @@
  * tests of a file share a cluster, so each must undo its faults. CAIRN_SHOTS names a folder for pictures, and
  * CAIRN_ONLY selects the tests whose names contain a text. CAIRN_PATIENCE_MS shortens each wait, to see a failure sooner.
  * `--long` runs the files' `longTests` instead. `--earlier` runs their `upgradeTests`, on a cluster that starts with that program.
- * A file that exports `Cluster` runs on that kind of cluster.
+ * A file that exports `Cluster` runs on that kind of cluster. With `singleNode`, its `tests` get one node, not three.
  */
 import { spawnSync } from "node:child_process";
 import { createHash, X509Certificate } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { createRequire } from "node:module";
+import { createRequire, enableCompileCache } from "node:module";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { Cluster, makeCertificate, PATIENCE_MS } from "./harness/nodes.js";
+import { loadQuietly } from "./harness/quiet_loads.js";
 
 const SKIPPED = 77;
 const HERE = fileURLToPath(new URL(".", import.meta.url));
@@ -34,6 +35,7 @@ if (missing !== undefined) {
 // Chromium's and playwright's threads exchange thousands of small messages. Under the batch policy, which child
 // processes inherit, a message does not preempt its sender, and that saves an eighth of the CPU time.
 spawnSync("chrt", ["--batch", "--all-tasks", "--pid", "0", String(process.pid)]);
+enableCompileCache(join(TOOLS, ".cache/node"));
 const require = createRequire(join(TOOLS, "any.js"));
 const { chromium } = require("playwright-core");
 
@@ -54,6 +56,8 @@ function launch(cluster) {
       "--disable-software-rasterizer",
       // One process fewer, as in Android's WebView. This list replaces playwright's, so it repeats its feature.
       "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface",
+      // A page lives for seconds, which is too short to repay V8's optimising compilers.
+      "--js-flags=--no-maglev --no-opt",
       `--host-resolver-rules=${[...names, "MAP * ~NOTFOUND", "EXCLUDE 127.0.0.1"].join(", ")}`,
       `--ignore-certificate-errors-spki-list=${key}`,
     ],
@@ -66,8 +70,10 @@ const PHONE = {
   isMobile: true,
   hasTouch: true,
 };
-const DESK = { viewport: { width: 1920, height: 1080 } };
+/** Small, because the CPU draws every pixel. */
+const DESK = { viewport: { width: 1280, height: 720 } };
 const LAPTOP = { width: 1400, height: 900 };
+const PROJECTOR = { width: 1920, height: 1080 };
 
 class Stage {
   constructor(cluster, browser) {
@@ -83,6 +89,7 @@ class Stage {
     const context = await this.browser.newContext({
       ...PHONE,
       locale: "en-GB",
+      reducedMotion: "reduce", // each frame of an animation is drawn by the CPU
       permissions: ["geolocation"],
       geolocation: { latitude: 52.5, longitude: 13.4, accuracy: 5 },
       ...options,
@@ -95,6 +102,7 @@ class Stage {
       if (!ours && url.protocol !== "data:") context.strangers.push(request.url());
     });
     context.on("page", (page) => {
+      loadQuietly(page);
       page.faults = [];
       page.heard = []; // what its console said
       page.on("pageerror", (error) => page.faults.push(String(error)));
@@ -128,8 +136,12 @@ class Stage {
       for (const one of document.getAnimations()) if (one.effect?.getTiming().iterations !== Infinity) one.finish();
     });
     const { result } = await session.send("Runtime.evaluate", {
-      expression: `axe.run(document, { resultTypes: ["violations"] }).then(({ violations }) => JSON.stringify(violations
-        .filter(({ impact }) => ${isStrict} || impact === "serious" || impact === "critical")
+      expression: `axe.run(document, {
+        resultTypes: ["violations"], selectors: false, preload: { assets: ["media"] },
+        rules: Object.fromEntries(axe._audit.rules
+          .filter(({ impact }) => ${!isStrict} && (impact === "minor" || impact === "moderate"))
+          .map(({ id }) => [id, { enabled: false }])),
+      }).then(({ violations }) => JSON.stringify(violations
         .map(({ id, help, nodes }) => [id, help, ...nodes.map((node) => node.html)])))`,
       awaitPromise: true,
       returnByValue: true,
@@ -144,7 +156,7 @@ class Stage {
     if (folder === undefined) return;
     mkdirSync(folder, { recursive: true });
     const before = page.viewportSize();
-    for (const viewport of [PHONE.viewport, page.url().includes("/screen/") ? DESK.viewport : LAPTOP]) {
+    for (const viewport of [PHONE.viewport, page.url().includes("/screen/") ? PROJECTOR : LAPTOP]) {
       await page.setViewportSize(viewport);
       for (const colorScheme of ["light", "dark"]) {
         await page.emulateMedia({ colorScheme });
@@ -212,7 +224,8 @@ for (const file of files) {
   const module = await import(join(HERE, file));
   const tests = Object.entries(module[group] ?? {}).filter(([name]) => name.includes(process.env.CAIRN_ONLY ?? ""));
   if (tests.length === 0) continue;
-  const cluster = await (module.Cluster ?? Cluster).start({ certificate, program });
+  const names = group === "tests" && module.singleNode ? ["n1"] : undefined;
+  const cluster = await (module.Cluster ?? Cluster).start({ certificate, program, names });
   try {
     browser ??= await launch(cluster);
     for (const [name, test] of tests) failed += !(await runTest(cluster, browser, name, test));

@@ -98,7 +98,7 @@ export async function downloadWorkbook(page, hunt) {
 export async function assertSameExport({ cluster }, page, hunt, separator = ",") {
   const folder = mkdtempSync(join(cluster.folder, "export-"));
   await promisify(execFile)(programOf("cairnctl"), [
-    `--node=https://127.0.0.1:${cluster.nodes[2].port}`,
+    `--node=https://127.0.0.1:${cluster.nodes.at(-1).port}`,
     `--ca=${cluster.certificate.cert}`,
     `--token-file=${join(cluster.folder, "token")}`,
     ...["export", hunt, `--out=${folder}`, `--separator=${separator}`],

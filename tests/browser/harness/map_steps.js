@@ -18,9 +18,9 @@ export async function upload(cluster, hunt, ...pictures) {
 }
 
 /** Runs `work` with a cluster of its own, whose nodes get the `environment`. */
-export async function withCluster(stage, { prefix, environment = {} }, work) {
+export async function withCluster(stage, { prefix, names, environment = {} }, work) {
   Object.assign(process.env, environment);
-  const cluster = await Cluster.start({ certificate: stage.cluster.certificate, prefix }).finally(() => {
+  const cluster = await Cluster.start({ certificate: stage.cluster.certificate, prefix, names }).finally(() => {
     for (const name of Object.keys(environment)) delete process.env[name];
   });
   stage.origins.push(...cluster.nodes.map((node) => node.url));

@@ -6,6 +6,7 @@ import { request } from "node:https";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 
 const DOMAIN = "cairn.test";
 export const PATIENCE_MS = Number(process.env.CAIRN_PATIENCE_MS ?? 60000);
@@ -62,11 +63,12 @@ async function reservePort() {
 
 /** Asks again and again for a value; what is missing or false is none yet. */
 export async function waitUntil(what, condition) {
-  const until = Date.now() + PATIENCE_MS;
-  while (Date.now() < until) {
+  const began = Date.now();
+  while (Date.now() < began + PATIENCE_MS) {
     const value = await condition();
     if (value) return value;
-    await new Promise((resolve) => setTimeout(resolve, 50));
+    // A long wait asks less often.
+    await sleep(Math.min(50 + (Date.now() - began) / 5, 250));
   }
   throw new Error(`gave up waiting for ${what}`);
 }

@@ -74,9 +74,9 @@ export async function join(page, name, code, words = ENGLISH) {
   await mapSettled(page);
 }
 
-/** A new phone whose player has joined a hunt that has the code TENT. It saves the CPU time of animations. */
+/** A new phone whose player has joined a hunt that has the code TENT. */
 export async function phoneIn(stage, hunt, name, options) {
-  const context = await stage.profile({ reducedMotion: "reduce", ...options });
+  const context = await stage.profile(options);
   const page = await visit(stage, context, `/play/${hunt}`);
   await join(page, name, "TENT");
   return { context, page };
