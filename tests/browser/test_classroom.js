@@ -56,7 +56,7 @@ async function teamsIn({ cluster }, hunt, names) {
 }
 
 const phoneOf = async (stage, { node, hunt, token }) =>
-  open(await stage.profile({ reducedMotion: "reduce" }), `${node.url}/play/${hunt}#t=${token}`);
+  open(await stage.profile(), `${node.url}/play/${hunt}#t=${token}`);
 
 /** One request of a team's phone, which is then locked. Resolves to its status. */
 const requestAs = (page, { path, token }, part = "") =>

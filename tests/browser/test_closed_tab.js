@@ -255,13 +255,15 @@ const matrixOf =
     }
   };
 
+export const singleNode = true;
+
 export const tests = {
   async "an administrator whose tab closes as Run again deletes the teams gets them back, and their cards work"(stage) {
     const stall = { step: 3, takesEffect: true };
     const returned = await interrupt(stage, runAgain, "administrator", stall);
     await look(stage, returned.page, "run-again");
     await finish(returned, runAgain, stall);
-    const phone = await open(await stage.profile({ reducedMotion: "reduce" }), returned.scene.home.url);
+    const phone = await open(await stage.profile({ serviceWorkers: "block" }), returned.scene.home.url);
     // A node holds back the codes of a throttled address for up to a second.
     await phone.route("**/v1/enter", (route) => setTimeout(() => route.continue(), 1200));
     await phone.getByLabel("Link or code").fill(returned.scene.codes.Owls);

@@ -15,7 +15,7 @@ const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth 
 
 /** Without a token. */
 async function openPage(stage, node, options) {
-  const context = await stage.screen({ viewport: { width: 1400, height: 900 }, reducedMotion: "reduce", ...options });
+  const context = await stage.screen({ viewport: { width: 1400, height: 900 }, ...options });
   return open(context, `${node.url}/admin#/cluster`);
 }
 

@@ -69,6 +69,8 @@ function storeOldClaims(page, hunt, claims) {
   return page.evaluate(store, { hunt, claims });
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "offline finds beyond the rate limit all count, and each miss is reported until dismissed"(stage) {
     const page = await findOfflineUnderRate(stage, "rated", { rate: { claims: 4, per_ms: 1200 } });

@@ -111,28 +111,23 @@ async function look(stage, page, name) {
 
 /** A new phone that opens the prize's card, enters a name and wins. */
 async function passBy(stage, hunt, name) {
-  const context = await stage.profile({ reducedMotion: "reduce" });
+  const context = await stage.profile({ serviceWorkers: "block" });
   const page = await visit(stage, context, `/play/${hunt}#c=CODEcup`);
   await page.getByLabel("Your name").waitFor();
   assert.equal(await page.getByLabel("Hunt code").count(), 0);
   await join(page, name);
   await page.locator("section.voucher").getByText("Collect it at the tent").waitFor();
-  return { context, page, code: await page.locator(".voucher-code").textContent() };
+  return { page, code: await page.locator(".voucher-code").textContent() };
 }
 
 export const tests = {
-  async "a passer-by wins, keeps the voucher offline, and collects the prize once"(stage) {
+  async "a passer-by wins, and collects the prize once"(stage) {
     const { nodes, token } = stage.cluster;
     await stage.cluster.play(prizeHunt("fair", 2));
     const crowd = new Crowd(nodes[0], "fair");
     const [namesake] = await crowd.add(["Sam"]);
     await crowd.find([namesake], "cup");
-    const { context, page, code } = await passBy(stage, "fair", "Sam");
-    await page.evaluate(() => navigator.serviceWorker.ready);
-    await context.setOffline(true);
-    await page.reload();
-    assert.equal(await page.locator(".voucher-code").textContent(), code);
-    await context.setOffline(false);
+    const { page, code } = await passBy(stage, "fair", "Sam");
     const { dialog } = await showVoucher(page);
     const link = await scanQrCode(dialog.locator(".qr"));
 

@@ -27,6 +27,8 @@ function describeScreen() {
   };
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "the screen has the hunt's language, look and titles, and /admin shows titles beside ids"(stage) {
     const { cluster } = stage;

@@ -34,6 +34,8 @@ function titleBecomes(node, id, title) {
   return waitUntil(`the title ${title}`, async () => (await node.ask("GET", `/v1/hunts/${id}`)).title === title);
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "the example has a fresh code and no warnings, and can be played"(stage) {
     const page = await visitAdmin(stage, "/new/yaml");
@@ -55,7 +57,7 @@ export const tests = {
 
     await stage.cluster.play(await textOf(page));
     const geolocation = { latitude: 52.5163, longitude: 13.3777, accuracy: 5 };
-    const phone = await visit(stage, await stage.profile({ geolocation }), "/play/my-hunt");
+    const phone = await visit(stage, await stage.profile({ serviceWorkers: "block", geolocation }), "/play/my-hunt");
     await join(phone, "Anna", code);
     await phone.getByText("Go left, then: look up #1").waitFor();
     await claimHere(phone);

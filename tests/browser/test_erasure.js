@@ -53,6 +53,8 @@ async function assertForgotten(phone, reason = GONE) {
   assert.equal(await page.getByLabel("Your name").inputValue(), "");
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "an erased player is forgotten by an open page, and by one that is opened later"(stage) {
     const [home] = stage.cluster.nodes;

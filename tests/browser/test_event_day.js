@@ -62,6 +62,8 @@ async function addTeams(page, text) {
   await button(page, "Add teams").tap();
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "teams from the browser and from cairnctl get spread starts and the same cards"(stage) {
     const { cluster } = stage;
@@ -104,7 +106,7 @@ export const tests = {
     assert.notEqual(renewed, links[1]);
     await button(page, "Print").tap();
     await assertPrints(page, "one", "A4", [[renewed]]);
-    const phone = await (await stage.profile()).newPage();
+    const phone = await (await stage.profile({ serviceWorkers: "block" })).newPage();
     await phone.goto(renewed);
     await phone.getByRole("heading", { name: "1. Zoo", exact: true }).waitFor();
     assert.deepEqual(

@@ -136,7 +136,7 @@ async function playFinale(stage, size) {
   const { hunt, players, prizes } = size;
   await cluster.play(codeHunt(hunt, treasures, more));
   const link = await inviteOrganiser(stage, hunt, 5000);
-  const context = await stage.screen();
+  const context = await stage.screen({ reducedMotion: size.reducedMotion ?? "reduce" });
   const framesOf = await recordFrames(context, describeScreen);
   const [screen, phone, helper] = await Promise.all([
     visit(stage, context, `/screen/${hunt}`),
@@ -207,7 +207,7 @@ export const tests = {
 
 export const longTests = {
   "200 players wait for late finds, are revealed, get twenty prizes and are exported": (stage) =>
-    playFinale(stage, { hunt: "gala", players: 200, prizes: 20, late: true }),
+    playFinale(stage, { hunt: "gala", players: 200, prizes: 20, late: true, reducedMotion: "no-preference" }),
 
   async "a hunt that simply ends has a podium, which follows corrections and never comes from a stale board"(stage) {
     const { cluster } = stage;
@@ -218,7 +218,7 @@ export const longTests = {
     const [anna, ben, cleo] = await crowd.add(["Anna", "Ben", "Cléo"]);
     await crowd.find([anna], "s3");
     await crowd.find([ben], "s2");
-    const context = await stage.screen({ reducedMotion: "reduce" });
+    const context = await stage.screen();
     const framesOf = await recordFrames(context, describeScreen);
     const screen = await visit(stage, context, "/screen/ties");
     const podiumIs = (page, text) => waitUntil(text, async () => podiumsOf(await framesOf(page)).at(-1) === text);

@@ -225,6 +225,8 @@ async function checkCrowd(stage, { teams, padding, reportedBytes }) {
   assert.equal(await page.evaluate(() => window.heldUrls.size), 49);
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "the organiser follows the gallery, adds a bonus, runs the slideshow, and opens the ZIP"(stage) {
     const safari = await Safari.publish(stage, "safari");

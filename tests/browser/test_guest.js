@@ -27,6 +27,8 @@ async function assertNameIsFixed(page) {
   assert.equal(await page.getByRole("button", { name: "Change name" }).count(), 0);
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "a guest joins once, whatever the tabs and reloads, and can change the name"(stage) {
     const [home] = stage.cluster.nodes;

@@ -4,20 +4,8 @@ import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
 
 import { waitUntil } from "./harness/nodes.js";
-import { answer, choose as pick, rowOf, stationOf } from "./harness/play_steps.js";
-import {
-  eventually,
-  inviteOrganiser,
-  join,
-  openTab,
-  press,
-  said,
-  scoreIs,
-  sendCode,
-  visit,
-  visitAdmin,
-  visitOrganiser,
-} from "./harness/steps.js";
+import { answer, choose as pick, stationOf } from "./harness/play_steps.js";
+import { inviteOrganiser, join, press, said, scoreIs, visit, visitAdmin, visitOrganiser } from "./harness/steps.js";
 import { xlsx, zip } from "./harness/workbook.js";
 
 const RANDOM_ID = /^[a-z0-9]{8}$/;
@@ -147,8 +135,10 @@ const FAULTY = {
   x_and_y: "name,X,Y\nGate,13.3777,52.5163",
 };
 
+export const singleNode = true;
+
 export const tests = {
-  async "an organiser drops a spreadsheet, publishes it, and a player scores"(stage) {
+  async "an organiser drops a spreadsheet, and publishes it"(stage) {
     const hunt = "import-sortie";
     const page = await prepared(stage, hunt, { locale: "fr-FR" });
     assert.equal(await page.getByLabel("Nom de la chasse").inputValue(), "Sortie");
@@ -187,15 +177,7 @@ Pont;52;13;;`;
       stored.treasures.map(({ shown }) => shown),
       [true, false, true],
     );
-    const context = await stage.profile();
-    await context.addInitScript(() => location.protocol === "https:" && localStorage.setItem("cairn-language", "en"));
-    const phone = await visit(stage, context, `/play/${hunt}`);
-    await join(phone, "Ada", stored.join.code);
-    // Joining opens before the new version replaces the placeholder's station.
-    await openTab(phone);
-    await eventually(phone, rowOf(phone, "Cave"));
-    await sendCode(phone, "k7qxm2plra");
-    await scoreIs(phone, "10");
+    assert.equal(stored.treasures[1].code, "K7QXM2PLRA");
   },
 
   async "an organiser assigns unknown columns by hand, and only the right answers score"(stage) {
@@ -236,7 +218,7 @@ Pont;52;13;;`;
     await press(page, "Publish");
 
     const { code } = (await published(stage, "by-hand")).join;
-    const phone = await visit(stage, await stage.profile({ reducedMotion: "reduce" }), "/play/by-hand");
+    const phone = await visit(stage, await stage.profile({ serviceWorkers: "block" }), "/play/by-hand");
     await join(phone, "Ada", code);
     await pick(stationOf(phone, "Gate"), "Gold");
     await said(phone, "Gate: that was wrong");

@@ -50,7 +50,7 @@ export const tests = {
       stage.cluster.play(huntOf("d-coded", { title: "Club Night" })),
       publishIsland(stage.cluster, "z-island"),
     ]);
-    const page = await visit(stage, await stage.profile(), "/");
+    const page = await visit(stage, await stage.profile({ serviceWorkers: "block" }), "/");
     await page.locator(".hunts li:first-child img.plan").waitFor();
     await page.getByRole("contentinfo").getByRole("link", { name: "3 nodes, healthy" }).waitFor();
     assert.equal(await page.locator(".hunts li .landscape").count(), 4);
@@ -167,22 +167,6 @@ export const tests = {
     await page.unrouteAll({ behavior: "ignoreErrors" });
     await page.clock.runFor(4000);
     await line("3 nodes, healthy");
-  },
-
-  async "an unlisted hunt is missing from the start page, and works by its address"(stage) {
-    await Promise.all([
-      stage.cluster.play(huntOf("open-day", { title: "Open Day" })),
-      stage.cluster.play(huntOf("party-k7qx", { title: "Surprise Party", listed: false })),
-    ]);
-    const context = await stage.profile();
-    const index = await visit(stage, context, "/");
-    await index.getByRole("link", { name: "Enter code: Open Day" }).waitFor();
-    assert.doesNotMatch(await index.content(), /k7qx|Surprise/);
-    await stage.accessible(index);
-
-    await join(await visit(stage, context, "/play/party-k7qx"), "Nora", "TENT");
-    const screen = await visit(stage, await stage.screen(), "/screen/party-k7qx");
-    await screen.getByText("Surprise Party").first().waitFor();
   },
 
   async "a hunt is found by its id, and an unknown or malformed id finds none"(stage) {

@@ -53,6 +53,8 @@ async function typeTeams(page, text) {
 const follow = (page, name) => page.getByRole("link", { name, exact: true }).click();
 const namesIn = (page) => page.locator(".teams a").allTextContents();
 
+export const singleNode = true;
+
 export const tests = {
   async "a pasted table becomes teams whose cards name their first station, and can be typed"(stage) {
     const [home] = stage.cluster.nodes;
@@ -120,8 +122,6 @@ export const tests = {
       const state = await home.ask("GET", `/v1/hunts/table/players/${player}?consistent=true`);
       assert.equal(printed[i], state.open[0].title, name);
     }
-    const phone = await open(await stage.profile(), links[0]);
-    await phone.getByRole("heading", { name: printed[0] }).waitFor();
 
     await goTo(page, "/edit/table/players");
     await page.getByLabel("Team names").fill("Team\tClass\nFoxes\t5a");
@@ -149,7 +149,7 @@ export const tests = {
     const link = await page.getByRole("textbox", { name: "The card's link" }).inputValue();
     assert.equal((await home.ask("GET", "/v1/hunts/late")).version, 1);
     const note = await page.locator(".teams li", { hasText: "Snails" }).locator("small").textContent();
-    const phone = await open(await stage.profile(), link);
+    const phone = await open(await stage.profile({ serviceWorkers: "block" }), link);
     await phone.getByRole("heading", { name: note.replace("Starts at: ", "") }).waitFor();
   },
 

@@ -44,6 +44,8 @@ async function playToTheEnd(stage, context, hunt, gesture) {
   assert.equal(await page.locator(".map-mark.is-found").count(), 5);
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "the sample hunt can be played to its farewell on a phone"(stage) {
     await playToTheEnd(stage, await stage.profile({ permissions: [] }), "island-phone", "tap");

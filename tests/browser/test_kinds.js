@@ -11,8 +11,6 @@ import { eventually, goTo, openTab, poll, press, said, scoreIs, visit, visitAdmi
 import { publishNew } from "./harness/template_steps.js";
 import { finishWith, scanCard, scanFinish, scanStart } from "./harness/timing_steps.js";
 
-const STILL = { reducedMotion: "reduce", serviceWorkers: "block" };
-
 const field = (page, label) => page.getByLabel(label, { exact: true });
 const section = (page, name) => page.locator(".editor-bar").getByRole("link", { name }).click();
 const confirm = (page, name) => press(page.getByRole("dialog"), name);
@@ -23,7 +21,7 @@ const until = (ms) => sleep(Math.max(0, ms - Date.now()));
 
 /** Opens a template, and replaces its examples. Each station has the values of its fields, by label. */
 async function build(stage, template, stations) {
-  const page = await visitAdmin(stage, "/new", { ...STILL, viewport: { width: 1280, height: 720 }, timezoneId: "UTC" });
+  const page = await visitAdmin(stage, "/new", { viewport: { width: 1280, height: 720 }, timezoneId: "UTC" });
   await page.getByRole("button", { name: template }).click();
   await press(page, "Remove the examples");
   for (const [title, fields] of Object.entries(stations)) {
@@ -66,7 +64,7 @@ async function reveal(stage, page, hunt) {
   await press(page, "Reveal now…");
   await confirm(page, "Reveal now");
   await said(page, "Result revealed.");
-  return visit(stage, await stage.screen({ ...STILL, viewport: { width: 1280, height: 720 } }), `/screen/${hunt.hunt}`);
+  return visit(stage, await stage.screen({ viewport: { width: 1280, height: 720 } }), `/screen/${hunt.hunt}`);
 }
 
 // --- The big screen
@@ -108,7 +106,11 @@ function assertTime(seconds, start, finish, paused = { least: 0, most: 0 }) {
 
 class Phone {
   static async join(stage, hunt, name, division) {
-    const page = await visit(stage, await stage.profile(STILL), `/play/${hunt.hunt}#j=${hunt.join.code}`);
+    const page = await visit(
+      stage,
+      await stage.profile({ serviceWorkers: "block" }),
+      `/play/${hunt.hunt}#j=${hunt.join.code}`,
+    );
     await page.getByLabel(/name/i).fill(name);
     if (division) await page.getByLabel("Division").selectOption({ label: division });
     await press(page, "Start");
@@ -140,6 +142,8 @@ class Phone {
     return times;
   }
 }
+
+export const singleNode = true;
 
 export const tests = {
   async "a rally is won by the fastest team, although it starts last and its finish arrives last"(stage) {

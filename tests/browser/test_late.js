@@ -56,7 +56,7 @@ async function reconnect({ context, page }, id, { finds, misses }) {
   assert.deepEqual(outcomes, [...Array(misses).fill("nothing"), ...Array(finds).fill("found"), "closed"]);
 }
 
-const listOf = (stage, id) => stage.cluster.nodes[1].ask("GET", `/v1/hunts/${id}/players`);
+const listOf = (stage, id) => stage.cluster.nodes.at(-1).ask("GET", `/v1/hunts/${id}/players`);
 
 /** Waits until the list has all points, which would make it final without `late_ms`. */
 async function expectNotFinal(stage, id, { finds }) {
@@ -83,6 +83,8 @@ async function playInRealTime(stage, id, keys) {
   assert.ok(Date.now() >= closesMs + lateMs, "the list was final before late_ms had passed");
   await showResult(phone.page);
 }
+
+export const singleNode = true;
 
 export const tests = {
   async "finds made offline before the end count when they arrive, but a prize does not"(stage) {

@@ -49,36 +49,40 @@ async function bytesSent(cluster) {
   return { sent: sum(sent), own: sum(pages.map((page) => page.length)) };
 }
 
+/**
+ * Counts everything that the nodes send on a first visit, headers included, until the player has joined, sees the
+ * treasures, and the service worker has stored the page. TLS is not counted. The hunt has no map and no pictures,
+ * but a prize, for which the QR encoder is stored too.
+ */
+async function checkFirstVisits(stage, tags) {
+  const station = (_, n) => ({ id: `s${n}`, title: `Station ${n}`, question: "Who?", answers: ["me"], points: 1 });
+  const treasures = Array.from({ length: 10 }, station);
+  Object.assign(treasures[0], { supply: 1, voucher: true });
+  const look = { colour: "#c8102e", welcome: "Welcome", teams: true };
+  const play = (language) =>
+    stage.cluster.play(huntOf(`size-${language}`, { plane: "geo", language, look, treasures }));
+  await Promise.all(tags.map(play));
+  for (const language of tags) {
+    const context = await stage.profile({ locale: "de-DE" });
+    const languages = languagesOf(context);
+    const before = await bytesSent(stage.cluster);
+    const page = await visit(stage, context, `/play/size-${language}#j=TENT`);
+    await heading(page, JOIN[language]);
+    await joinAs(page, "Anna");
+    await isKept(page, language);
+    await waitUntil("the stored encoder", () => isCached(page, "/pages/qr.js"));
+    const bytes = (await bytesSent(stage.cluster)).sent - before.sent - before.own;
+    console.log(`        ${language}: ${bytes} bytes`);
+    assert.ok(bytes > PAGE_BYTES_MAX / 2 && bytes < PAGE_BYTES_MAX, `${bytes} bytes in ${language}`);
+    assert.deepEqual([...languages], [language]);
+    await context.close();
+  }
+}
+
 export const tests = {
-  /**
-   * Counts everything that the nodes send on a first visit, headers included, until the player has joined, sees the
-   * treasures, and the service worker has stored the page. TLS is not counted. The hunt has no map and no pictures,
-   * but a prize, for which the QR encoder is stored too.
-   */
-  async "a first visit transfers less than 140 KB, and loads only the hunt's language"(stage) {
-    const station = (_, n) => ({ id: `s${n}`, title: `Station ${n}`, question: "Who?", answers: ["me"], points: 1 });
-    const treasures = Array.from({ length: 10 }, station);
-    Object.assign(treasures[0], { supply: 1, voucher: true });
-    const look = { colour: "#c8102e", welcome: "Welcome", teams: true };
-    const play = (language) =>
-      stage.cluster.play(huntOf(`size-${language}`, { plane: "geo", language, look, treasures }));
-    await Promise.all(Object.keys(JOIN).map(play));
-    for (const language of Object.keys(JOIN)) {
-      const context = await stage.profile({ locale: "de-DE" });
-      const languages = languagesOf(context);
-      const before = await bytesSent(stage.cluster);
-      const page = await visit(stage, context, `/play/size-${language}#j=TENT`);
-      await heading(page, JOIN[language]);
-      await joinAs(page, "Anna");
-      await isKept(page, language);
-      await waitUntil("the stored encoder", () => isCached(page, "/pages/qr.js"));
-      const bytes = (await bytesSent(stage.cluster)).sent - before.sent - before.own;
-      console.log(`        ${language}: ${bytes} bytes`);
-      assert.ok(bytes > PAGE_BYTES_MAX / 2 && bytes < PAGE_BYTES_MAX, `${bytes} bytes in ${language}`);
-      assert.deepEqual([...languages], [language]);
-      await context.close();
-    }
-  },
+  // French has the longest texts.
+  "a first visit transfers less than 140 KB, and loads only the hunt's language": (stage) =>
+    checkFirstVisits(stage, ["fr"]),
 
   /** Follows the imports of each source and of its served script side by side, which pairs files with their URLs. */
   async "the served scripts differ from their sources only by comments, indentation and the paths of imports"(stage) {
@@ -126,6 +130,9 @@ export const tests = {
 };
 
 export const longTests = {
+  "a first visit transfers less than 140 KB in the other languages too": (stage) =>
+    checkFirstVisits(stage, ["en", "de", "es"]),
+
   async "the player's choice of language beats the hunt's, which beats the browser's, also offline"(stage) {
     await stage.cluster.play(huntOf("tongues", { language: "ar", title: "كنز!" }));
     const context = await stage.profile({ locale: "es-MX" });

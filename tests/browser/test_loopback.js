@@ -13,7 +13,7 @@ export const tests = {
     const treasures = [{ id: "cake", code: "K7QXM2PLRA", points: 5, supply: 1, voucher: true }];
     await stage.cluster.play(huntOf("garden", { treasures }));
     stage.origins.push(loopbackOf(home));
-    const context = await stage.screen({ hasTouch: true });
+    const context = await stage.screen({ hasTouch: true, serviceWorkers: "block" });
     const play = `${home.url}/play/garden`;
 
     const admin = await open(context, `${loopbackOf(home)}/admin#/hunt/garden/invite`);

@@ -139,11 +139,13 @@ async function checkHiding(page) {
   await streets(page);
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "the map guides to a place and an area, marks a hidden find, and sends no position before the claim"(stage) {
     await stage.cluster.play(park("guided", { map: { ...PARK_PLAN, tiles: true } })); // these nodes have no tile server
     await upload(stage.cluster, "guided", PLAN);
-    const context = await stage.profile();
+    const context = await stage.profile({ serviceWorkers: "block" });
     const requests = recordRequests(context);
     const page = await visit(stage, context, "/play/guided");
     await join(page, "Anna", "TENT");
@@ -218,7 +220,7 @@ export const tests = {
       ],
     };
     await stage.cluster.play(huntOf("tapped", { treasures, map }));
-    const { page, celebrations } = await celebratingPhone(stage, "tapped");
+    const { page, celebrations } = await celebratingPhone(stage, "tapped", { reducedMotion: "no-preference" });
     await openTab(page, "Map");
     await canvasOf(page).press("Enter");
     await press(page, "Search here");
@@ -262,7 +264,7 @@ export const tests = {
   ) {
     await withTiles(stage, async (template, asked) => {
       const environment = { CAIRN_HTTP_MAP_TILES: template, CAIRN_HTTP_MAP_ATTRIBUTION: CREDIT };
-      await withCluster(stage, { prefix: "/cairn", environment }, async (cluster) => {
+      await withCluster(stage, { prefix: "/cairn", names: ["n1"], environment }, async (cluster) => {
         const photo = pictureOf("ship");
         const mill = { ...WELL, id: "mill", title: "Far mill", at: near(0, 20000) };
         const look = { welcome: '"tiles":true' };
@@ -441,7 +443,7 @@ export const longTests = {
 
   async "a prize is celebrated only once it is won, and a reload repeats nothing"(stage) {
     await stage.cluster.play(huntOf("cheers", { treasures: [CRANE, { ...PIER, supply: 1 }] }));
-    const { context, page, celebrations } = await celebratingPhone(stage, "cheers", { reducedMotion: "reduce" });
+    const { context, page, celebrations } = await celebratingPhone(stage, "cheers");
     await setMarker(page, PIER.at);
     await context.route("**/players/**", (route) => route.abort());
     await press(page, "Search here");

@@ -16,6 +16,8 @@ async function nextSecond() {
   return new Date(second + 9 * 3_600_000).toISOString().slice(0, 19).replace(/:00$/, "");
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "banned players, erased names and removed names leave the screen"(stage) {
     const [home] = stage.cluster.nodes;
@@ -67,7 +69,7 @@ export const tests = {
   async "a player is told of a removed name and of a ban"(stage) {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(huntOf("told"));
-    const page = await visit(stage, await stage.profile(), "/play/told");
+    const page = await visit(stage, await stage.profile({ serviceWorkers: "block" }), "/play/told");
     await join(page, "Rude", "TENT");
     const path = `/v1/hunts/told/players/${(await storedMe(page, "told")).player}`;
     await home.ask("PUT", `${path}/name`, { name: "" });
@@ -89,7 +91,7 @@ export const tests = {
     const screen = await visit(stage, await stage.screen(), "/screen/door");
     const invitation = screen.getByRole("img", { name: "QR code" });
     await invitation.waitFor();
-    const phone = await visit(stage, await stage.profile(), "/play/door");
+    const phone = await visit(stage, await stage.profile({ serviceWorkers: "block" }), "/play/door");
     await phone.getByRole("heading", { name: "Harbour Night" }).waitFor();
     const admin = await visitAdmin(stage, "/hunt/door/invite");
 

@@ -66,7 +66,7 @@ const addTeam = (stage, hunt, name) =>
   stage.cluster.nodes[0].ask("POST", `/v1/hunts/${hunt}/join`, { key: randomUUID(), name });
 
 async function phoneOf(stage, hunt, { token }, { node = stage.cluster.nodes[0], ...options } = {}) {
-  const context = await stage.profile({ reducedMotion: "reduce", ...options });
+  const context = await stage.profile(options);
   await context.addInitScript(() => (navigator.vibrate = () => (window.vibrated = true)));
   const page = await open(context, `${node.url}/play/${hunt}#t=${token}`);
   await page.locator(".treasure, .task:not(.waiting), .lobby").first().waitFor();
@@ -206,10 +206,7 @@ export const tests = {
       const award = await showResult(foxes);
       assert.deepEqual(await award.locator("p").allTextContents(), ["1 of 4 solved", "Rank 4 of 5"]);
       await look(stage, foxes, "result-rosette");
-      const hares = await open(
-        await stage.profile({ reducedMotion: "reduce" }),
-        `${home.url}/play/day#t=${teams[3].token}`,
-      );
+      const hares = await open(await stage.profile(), `${home.url}/play/day#t=${teams[3].token}`);
       await hares.locator(".finish").waitFor();
       assert.equal(await (await showResult(hares)).locator(".medal").getAttribute("class"), "medal bronze");
       await hares.close();
@@ -397,7 +394,7 @@ export const tests = {
     const [map, treasures] = [{ picture: HASH, bounds }, [{ ...well, after: AFTER }]];
     await stage.cluster.play(huntOf("walk", { plane: "geo", map, treasures }));
     await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/walk/files/${HASH}`, PICTURE);
-    const context = await stage.profile({ serviceWorkers: "block" });
+    const context = await stage.profile({ serviceWorkers: "block", reducedMotion: "no-preference" });
     const held = new Promise((resolve) => context.route("**/leaflet.js", resolve));
     const page = await visit(stage, context, `/play/walk#t=${(await addTeam(stage, "walk", "Anna")).token}`);
     const station = stationOf(page, "Well");

@@ -28,7 +28,7 @@ const rallyOf = (hunt, more) => ({
 });
 
 const field = (page, name) => page.getByLabel(name, { exact: true });
-const newPhone = (stage) => stage.profile({ reducedMotion: "reduce", serviceWorkers: "block" });
+const newPhone = (stage) => stage.profile({ serviceWorkers: "block" });
 const keptIn = (page) => page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes("kept-teams")));
 
 async function look(stage, page, name, fullPage = true) {

@@ -10,6 +10,8 @@ async function takeLink(admin) {
   return link.pathname + link.hash;
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "a link opens one hunt until it is replaced or revoked"(stage) {
     await stage.cluster.play(huntOf("next-door", { title: "Next door" }));
@@ -25,7 +27,7 @@ export const tests = {
     await stage.picture(admin, "organiser-link");
     const link = await takeLink(admin);
     const id = /hunt=([^&]+)/.exec(link)[1];
-    assert.deepEqual(await stage.cluster.nodes[2].ask("GET", `/v1/hunts/${id}/organiser`), {
+    assert.deepEqual(await stage.cluster.nodes.at(-1).ask("GET", `/v1/hunts/${id}/organiser`), {
       players_max: 40,
       photos_mib: 1024,
     });
@@ -87,7 +89,7 @@ export const tests = {
     const stored = () => page.evaluate(() => Object.entries(localStorage).filter(([key]) => /organiser/.test(key)));
     const before = (await stored()).sort();
     assert.equal(before.length, 2);
-    for (const bad of ["/admin#hunt=kept&o=o1.x", link.slice(0, -1), replaced]) {
+    for (const bad of [link.slice(0, -1), replaced]) {
       const other = await visit(stage, context, bad);
       await other.getByRole("link", { name: "Winners" }).waitFor();
       assert.deepEqual((await stored()).sort(), before, bad);

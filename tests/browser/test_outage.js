@@ -141,7 +141,7 @@ export const tests = {
       await waitUntil("both neighbours", async () => (await besideBen()) === "Ben,Cad");
       let phone;
       const joinByPhone = async () => {
-        phone = (await phoneIn(stage, "frozen", "Mia")).page;
+        phone = (await phoneIn(stage, "frozen", "Mia", { serviceWorkers: "block" })).page;
         return new Player(home, "frozen", (await storedMe(phone, "frozen")).player);
       };
       await playerIn(joinByPhone, "lighthouse", isHealthy);

@@ -58,9 +58,9 @@ async function awaitEpochs(node, count) {
   await waitUntil(`epoch ${last}`, async () => (await read()) >= last);
 }
 
-/** A phone whose player has joined, and which has no animations. */
+/** A phone whose player has joined. */
 async function phoneOf(stage, hunt, name) {
-  const phone = await visit(stage, await stage.profile({ reducedMotion: "reduce" }), `/play/${hunt}`);
+  const phone = await visit(stage, await stage.profile(), `/play/${hunt}`);
   await join(phone, name);
   return phone;
 }
@@ -87,6 +87,8 @@ async function race(cluster, hunt, count, supply) {
   await Promise.all(ranked.map((one, at) => crowd.ask("PUT", one, "name", { name: NAMES[at] })));
   return { crowd, ranked };
 }
+
+export const singleNode = true;
 
 export const tests = {
   async "after the end, four clicks give a cheat's prize to the team that came epochs later"(stage) {

@@ -48,7 +48,7 @@ export const tests = {
     await stage.cluster.play(huntOf("rush", { join: entrance, look: { welcome: WELCOME }, treasures }));
     const [home] = stage.cluster.nodes;
     await (await Player.join(home, "rush", "Ben")).claim({ code: "WT4C93HNKX" });
-    const context = await stage.profile({ reducedMotion: "reduce" });
+    const context = await stage.profile();
     const page = await visit(stage, context, "/play/rush#c=K7QXM2PLRA");
     await page.getByText("Playing already?").waitFor();
     assert.equal(await page.getByLabel("Hunt code").count(), 0);
@@ -86,7 +86,7 @@ export const tests = {
   async "the join form shows a link's code only if it is wrong, and warns once about a name that is taken"(stage) {
     await stage.cluster.play(huntOf("twins", { look: { teams: true } }));
     const first = await createTeam(stage, "twins", "Foxes");
-    const context = await stage.profile({ reducedMotion: "reduce", serviceWorkers: "block" });
+    const context = await stage.profile({ serviceWorkers: "block" });
     const page = await visit(stage, context, "/play/twins#j=STALE");
     const [name, code, alert] = [page.getByLabel("Team name"), page.getByLabel("Hunt code"), page.getByRole("alert")];
     await name.fill("foxes");
@@ -107,7 +107,7 @@ export const tests = {
 
     // A check without a response, as while a range is down, holds the next team up once, and not for each node.
     await page.close();
-    const other = await stage.profile({ reducedMotion: "reduce", serviceWorkers: "block" });
+    const other = await stage.profile({ serviceWorkers: "block" });
     let checks = 0;
     await other.route("**/name-check", () => checks++);
     const third = await visit(stage, other, "/play/twins#j=TENT");
@@ -126,7 +126,7 @@ export const tests = {
     await stage.cluster.play({ ...rally, lobby: true });
     await upload(stage.cluster, "rally", ship);
     const { player, token } = await createTeam(stage, "rally", "Foxes");
-    const page = await visit(stage, await stage.profile(), `/play/rally#t=${token}`);
+    const page = await visit(stage, await stage.profile({ serviceWorkers: "block" }), `/play/rally#t=${token}`);
     await inLobby(page, "Foxes");
     await page.getByText("Waiting for the organiser to start.").waitFor();
     await page.getByText(WELCOME).waitFor();
@@ -187,7 +187,7 @@ export const tests = {
 export const longTests = {
   async "the map stays in place during a claim, marks a miss, and is beside the clue on a laptop"(stage) {
     await publishIsland(stage.cluster, "island");
-    const context = await stage.profile({ reducedMotion: "reduce", serviceWorkers: "block" });
+    const context = await stage.profile({ serviceWorkers: "block" });
     const page = await visit(stage, context, `/play/island#j=${ISLAND_CODE}`);
     await page.getByLabel("Team name").fill("Gulls");
     await press(page, "Start");

@@ -67,6 +67,8 @@ async function reject(stage, hunt, id, body = {}) {
   await stage.cluster.nodes[0].ask("PUT", `${path}/actions/${seq}/void`, body);
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "two photos and a code wait offline, across a reload and in two tabs; the code scores first"(stage) {
     const cellar = { id: "cellar", code: "W3HJD9TNCF", requires: ["oak"], points: 8 };
@@ -113,7 +115,7 @@ export const tests = {
     const oak = { ...OAK, tries: 2, link: "https://trees.example/oak?a=1" };
     const route = { order: "rotate", stations: ["oak", "elm"] };
     await play(stage, "route", [oak, ELM], { route, photo_days: 7 });
-    const page = await visit(stage, await stage.profile({ reducedMotion: "reduce" }), "/play/route");
+    const page = await visit(stage, await stage.profile({ serviceWorkers: "block" }), "/play/route");
     assert.equal(await page.getByRole("link", { name: "Privacy notice" }).getAttribute("href"), PRIVACY);
     await stage.picture(page, "photo-join");
     await join(page, "Anna", "TENT");
@@ -152,11 +154,11 @@ export const tests = {
 
   async "only the sending phone shows its photo with the decision, until it is replaced or its days end"(stage) {
     await play(stage, "kept", [OAK, ELM], { look: { teams: true }, photo_days: 7 });
-    const context = await stage.profile({ reducedMotion: "reduce" });
+    const context = await stage.profile();
     const page = await visit(stage, context, "/play/kept#j=TENT");
     await join(page, "Owls", undefined, { name: "Team name", start: "Start" });
     const { token } = await storedMe(page, "kept");
-    const mate = await visit(stage, await stage.profile({ reducedMotion: "reduce" }), `/play/kept#t=${token}`);
+    const mate = await visit(stage, await stage.profile(), `/play/kept#t=${token}`);
     await sendPhoto(stationOf(page, "Oak"), await small(page));
     await scoreIs(page, "1");
     // The reply to the second claim is lost, so the phone learns of the rejection before it learns of the find.
@@ -226,7 +228,7 @@ export const tests = {
   async "a large photo arrives upright, small and without its position, from the place where it was taken"(stage) {
     const place = { at: { lat: 52.5, lon: 13.4 }, radius: 30, shown: true };
     await play(stage, "exif", [{ ...OAK, ...place }, ELM]);
-    const { context, page } = await phoneIn(stage, "exif", "Anna");
+    const { context, page } = await phoneIn(stage, "exif", "Anna", { serviceWorkers: "block" });
     const card = stationOf(page, "Oak");
     const unusable = {
       "cannot read HEIC photos": Buffer.from("\0\0\0\x18ftypheic\0\0\0\0mif1heic", "latin1"),
@@ -287,7 +289,7 @@ export const tests = {
   /** A real expiry takes three minutes: see the long tests. */
   async "an upload holds up no code, and is repeated without a message if its ticket is invalid"(stage) {
     await play(stage, "ticket", [OAK, GATE]);
-    const { context, page } = await phoneIn(stage, "ticket", "Anna");
+    const { context, page } = await phoneIn(stage, "ticket", "Anna", { serviceWorkers: "block" });
     const uploads = uploadsOf(context);
     const framesOf = await page.evaluateHandle(() => {
       const texts = new Set();
@@ -459,7 +461,7 @@ export const longTests = {
 
   async "the editor's preview plays a photo station, and uploads nothing"(stage) {
     await play(stage, "draft", [OAK, ELM]);
-    const page = await steps.visitAdmin(stage, "/edit/draft/times", { reducedMotion: "reduce" });
+    const page = await steps.visitAdmin(stage, "/edit/draft/times");
     const uploads = uploadsOf(page.context());
     await press(page, "Preview");
     const phone = page.frameLocator("iframe");

@@ -42,6 +42,8 @@ async function pollTimes(page, times) {
   for (let done = 0; done < times; done++) await Promise.all([page.waitForResponse(POLL), poll(page)]);
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "a poll is one request, and brings the message and the neighbours"(stage) {
     const [home] = stage.cluster.nodes;

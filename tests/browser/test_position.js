@@ -21,8 +21,8 @@ function moveTo(context, metres, accuracy = 5) {
  * A phone with a fake clock, whose browser asks for permission until the test calls `answer` in the page. Playwright
  * cannot leave the real prompt open. `watches` counts the page's requests.
  */
-async function phoneWithPrompt(stage, hunt, fragment = "") {
-  const context = await stage.profile();
+async function phoneWithPrompt(stage, hunt, { fragment = "", serviceWorkers = "block" } = {}) {
+  const context = await stage.profile({ serviceWorkers });
   await context.clock.install();
   await context.addInitScript(() => {
     const listeners = new Map();
@@ -54,10 +54,12 @@ async function phoneWithPrompt(stage, hunt, fragment = "") {
   return { context, page, answer };
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "the distance follows the phone without a press, but only a press asks for permission"(stage) {
     await stage.cluster.play(geoHunt("near", [WELL]));
-    const { context, page } = await phoneIn(stage, "near", "Anna");
+    const { context, page } = await phoneIn(stage, "near", "Anna", { serviceWorkers: "block" });
     await moveTo(context, 334);
     await way(page, "334 m south");
     await moveTo(context, 44, 12);
@@ -97,7 +99,7 @@ export const tests = {
 
   async "a code with a place waits for a late permission, and is offered again after a denial"(stage) {
     await stage.cluster.play(geoHunt("placed", [TOWER]));
-    const late = await phoneWithPrompt(stage, "placed", "#c=TOWER");
+    const late = await phoneWithPrompt(stage, "placed", { fragment: "#c=TOWER" });
     await late.answer(AT, 25000);
     await said(late.page, "Found: Tower.");
 
@@ -121,7 +123,7 @@ export const tests = {
       { ...CELLAR, id: "attic", code: "ATTIC" },
     ];
     await stage.cluster.play(geoHunt("mixed", [TOWER, CELLAR, ...more]));
-    const { context, page, answer } = await phoneWithPrompt(stage, "mixed");
+    const { context, page, answer } = await phoneWithPrompt(stage, "mixed", { serviceWorkers: "allow" });
     await page.getByText("A station with a code").first().waitFor();
     await context.clock.pauseAt(Date.now() + 5000); // however slow the response, it is prompt
     await sendCode(page, "CELLAR");
@@ -158,7 +160,7 @@ export const tests = {
 
   async "a hunt in which no code has a place never asks for a position with one"(stage) {
     await stage.cluster.play(geoHunt("cards", [{ ...WELL, shown: false }, CELLAR]));
-    const { context, page } = await phoneWithPrompt(stage, "cards");
+    const { context, page } = await phoneWithPrompt(stage, "cards", { serviceWorkers: "allow" });
     await context.setOffline(true);
     await sendCode(page, "CELLAR");
     await said(page, "Saved. It will be sent");
@@ -167,7 +169,7 @@ export const tests = {
 
   async "without HTTPS the page names the cause"(stage) {
     await stage.cluster.play(geoHunt("plain", [WELL]));
-    const context = await stage.profile();
+    const context = await stage.profile({ serviceWorkers: "block" });
     // The nodes of these tests have certificates.
     await context.addInitScript('Object.defineProperty(window, "isSecureContext", { value: false })');
     const page = await visit(stage, context, "/play/plain");

@@ -23,6 +23,8 @@ async function assertLinksAreBelow(page, base) {
   for (const url of urls) assert.ok(url.startsWith(`${base}/`) || url.startsWith("data:"), url);
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "a player joins and starts offline below a path that the proxy strips"(stage) {
     await stage.cluster.play(huntOf("below", { title: "Below" }));

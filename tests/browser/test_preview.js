@@ -63,6 +63,8 @@ async function stored(page) {
   return { ...rest, cached: (await cachedPaths(page)).filter((path) => !path.includes("/v1/hunts/park/files/")) };
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "an organiser plays a draft to its end, and neither the hunt nor the browser keeps anything"(stage) {
     const page = await openEditor(stage, park("park"));

@@ -89,7 +89,7 @@ async function publishWorkbook(stage, hunt) {
 
 /** A phone, and a function that resolves to all that the API has sent it so far. */
 async function tappedPhone(stage, path) {
-  const context = await stage.profile({ reducedMotion: "reduce" });
+  const context = await stage.profile({ serviceWorkers: "block" });
   const bodies = [];
   context.on("response", (response) => {
     if (response.url().includes("/v1/")) bodies.push(response.text().catch(() => ""));
@@ -139,6 +139,8 @@ async function solveSlope(phone) {
   await press(card, "Check answer");
   await said(phone, "Found: Slope. 7 points!");
 }
+
+export const singleNode = true;
 
 export const tests = {
   async "an imported quiz is judged fairly, and no response gives away an answer, a tip or a text too early"(stage) {
@@ -337,7 +339,7 @@ export const longTests = {
   async "a grant is announced, and answers that a team-mate had given are named"(stage) {
     const treasures = ["Old oak", "Pond", "Mill"].map((title, at) => ({ ...GATE, id: `s${at}`, title }));
     await stage.cluster.play(huntOf("mates", { plane: "geo", look: { teams: true }, treasures }));
-    const context = await stage.profile({ reducedMotion: "reduce" });
+    const context = await stage.profile();
     const page = await visit(stage, context, "/play/mates#j=TENT");
     await page.getByLabel("Team name").fill("Owls");
     await press(page, "Start");

@@ -21,17 +21,16 @@ const STATIONS = [
   ["Le théâtre", "Qui est la vedette ?", "Guignol", "45.7765, 4.8540"],
   ["L’embarcadère", "Que peut-on louer ici ?", "barque", "45.7787, 4.8513"],
 ];
-const PHOTOS = 3;
-const TEAMS = 6;
+const TEAMS = ["Hiboux", "Renards", "Lièvres", "Blaireaux", "Baleines", "Tortues"];
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const field = (page, name) => page.getByRole("textbox", { name, exact: true });
 
-async function invite(stage) {
+async function invite(stage, teams) {
   const admin = await visitAdmin(stage, "/", FRENCH);
   await button(admin, "Confier une chasse…").click();
   await admin.getByLabel("Nom de la chasse").fill("Rallye du parc");
-  await admin.getByLabel("Nombre maximal de joueurs").fill(String(TEAMS));
+  await admin.getByLabel("Nombre maximal de joueurs").fill(String(teams));
   await button(admin, "Créer le lien").click();
   const link = new URL(await field(admin, "Lien d’organisation").inputValue());
   await admin.close();
@@ -78,7 +77,7 @@ async function addStation(page, { click, fill }, [name, question, answer, place]
 }
 
 /** Resolves to the page, which then shows the team cards. */
-async function build(stage, link) {
+async function build(stage, link, { stations, photos, teams }) {
   const page = await visitOrganiser(stage, link, { ...FRENCH, viewport: { width: 1400, height: 900 } });
   const organiser = organiserAt(page);
   const { click, fill, effort } = organiser;
@@ -86,20 +85,20 @@ async function build(stage, link) {
   await stage.picture(page, "rally-start");
   await click(button(page, /Rallye scolaire/));
   await click(button(page, "Supprimer les exemples"));
-  for (const [i, station] of STATIONS.entries()) {
-    const photo = i < PHOTOS && (await gpsPhoto(page, { seed: i }));
+  for (const [i, station] of STATIONS.slice(0, stations).entries()) {
+    const photo = i < photos && (await gpsPhoto(page, { seed: i }));
     assert.ok(!photo || hasMetadata(photo.buffer));
     await addStation(page, organiser, station, photo);
   }
   await page.reload();
   await page
     .locator(".station")
-    .nth(STATIONS.length - 1)
+    .nth(stations - 1)
     .waitFor();
   await stage.accessible(page);
   await stage.picture(page, "rally-stations");
   await click(page.getByRole("link", { name: "Joueurs et équipes", exact: true }));
-  await fill("Nombre d’équipes", String(TEAMS));
+  await fill("Nombre d’équipes", String(teams));
   await click(page.getByRole("link", { name: "Horaires et règles", exact: true }));
   await click(page.getByLabel("Tout de suite"));
   await click(button(page, "Publier"));
@@ -110,44 +109,55 @@ async function build(stage, link) {
   return page;
 }
 
+/** `size` has the numbers of stations, photos and teams. */
+async function playRally(stage, size) {
+  const [home, second, third] = stage.cluster.nodes;
+  const { link, id } = await invite(stage, size.teams);
+  const page = await build(stage, link, size);
+  const names = TEAMS.slice(0, size.teams);
+  const { teams } = await cairnctl(stage.cluster, "teams", "cards", id, ...names, "--url", home.url);
+  const cards = teams.map(cardLinkOf);
+  await assertPrints(page, "rally", "A4", [cards]);
+
+  const { treasures } = await second.ask("GET", `/v1/hunts/${id}`);
+  assert.deepEqual(
+    treasures.map(({ title, question, answers }) => [title, question, ...answers]),
+    STATIONS.slice(0, size.stations).map((station) => station.slice(0, 3)),
+  );
+  const pictures = treasures.flatMap((one) => one.picture ?? []);
+  const { files } = await third.ask("GET", `/v1/hunts/${id}/files`);
+  assert.deepEqual(files.map((one) => one.file).sort(), pictures.sort());
+  assert.equal(files.length, size.photos);
+  // Decoding as UTF-8 keeps the ASCII markers that hasMetadata() looks for.
+  for (const { file } of files) assert.ok(!hasMetadata(await third.read(`/v1/hunts/${id}/files/${file}`)));
+
+  const phones = new Map();
+  for (const card of cards) {
+    const phone = await (
+      await stage.profile({ serviceWorkers: "block", geolocation: { latitude: 45.779, longitude: 4.856 } })
+    ).newPage();
+    await phone.goto(card);
+    await button(phone, "C’est parti").tap();
+    await phone.getByRole("textbox").waitFor();
+    const title = await phone.locator("main h2").innerText();
+    phones.set(title, phone);
+    if (title !== "1. Le zoo") await phone.close();
+  }
+  assert.equal(phones.size, size.teams, `the cards open ${[...phones.keys()]}`);
+
+  const phone = phones.get("1. Le zoo");
+  await phone.locator("main img[src^='blob:']").first().waitFor();
+  await phone.getByRole("textbox").fill("L’ÉLÉPHANT");
+  await button(phone, "Valider la réponse").tap();
+  await scoreIs(phone, String(treasures[0].points));
+}
+
 export const tests = {
-  async "an organiser builds a rally with forms, and six printed cards lead to six stations"(stage) {
-    const [home, second, third] = stage.cluster.nodes;
-    const { link, id } = await invite(stage);
-    const page = await build(stage, link);
-    const names = ["Hiboux", "Renards", "Lièvres", "Blaireaux", "Baleines", "Tortues"];
-    const { teams } = await cairnctl(stage.cluster, "teams", "cards", id, ...names, "--url", home.url);
-    const cards = teams.map(cardLinkOf);
-    await assertPrints(page, "rally", "A4", [cards]);
+  "an organiser builds a rally with forms, and two printed cards lead to two stations": (stage) =>
+    playRally(stage, { stations: 4, photos: 1, teams: 2 }),
+};
 
-    const { treasures } = await second.ask("GET", `/v1/hunts/${id}`);
-    assert.deepEqual(
-      treasures.map(({ title, question, answers }) => [title, question, ...answers]),
-      STATIONS.map((station) => station.slice(0, 3)),
-    );
-    const pictures = treasures.flatMap((one) => one.picture ?? []);
-    const { files } = await third.ask("GET", `/v1/hunts/${id}/files`);
-    assert.deepEqual(files.map((one) => one.file).sort(), pictures.sort());
-    assert.equal(files.length, PHOTOS);
-    // Decoding as UTF-8 keeps the ASCII markers that hasMetadata() looks for.
-    for (const { file } of files) assert.ok(!hasMetadata(await third.read(`/v1/hunts/${id}/files/${file}`)));
-
-    const phones = new Map();
-    for (const card of cards) {
-      const phone = await (await stage.profile({ geolocation: { latitude: 45.779, longitude: 4.856 } })).newPage();
-      await phone.goto(card);
-      await button(phone, "C’est parti").tap();
-      await phone.getByRole("textbox").waitFor();
-      const title = await phone.locator("main h2").innerText();
-      phones.set(title, phone);
-      if (title !== "1. Le zoo") await phone.close();
-    }
-    assert.equal(phones.size, TEAMS, `the cards open ${[...phones.keys()]}`);
-
-    const phone = phones.get("1. Le zoo");
-    await phone.locator("main img[src^='blob:']").first().waitFor();
-    await phone.getByRole("textbox").fill("L’ÉLÉPHANT");
-    await button(phone, "Valider la réponse").tap();
-    await scoreIs(phone, String(treasures[0].points));
-  },
+export const longTests = {
+  "an organiser builds a rally of ten stations, and six printed cards lead to six of them": (stage) =>
+    playRally(stage, { stations: 10, photos: 3, teams: 6 }),
 };

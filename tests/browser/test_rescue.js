@@ -60,7 +60,7 @@ function isOnDisk({ folder, name }, text) {
 /** A team whose phone has scanned its card at the node, and notes when its first station appears. */
 async function teamInLobby(stage, node, hunt, name) {
   const { player, token } = await node.ask("POST", `/v1/hunts/${hunt}/join`, { key: randomUUID(), name });
-  const page = await (await stage.profile({ reducedMotion: "reduce" })).newPage();
+  const page = await (await stage.profile({ serviceWorkers: "block" })).newPage();
   await page.goto(`${node.url}/play/${hunt}#t=${token}`);
   await inLobby(page, name);
   await page.evaluate(() => {

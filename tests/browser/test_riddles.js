@@ -27,12 +27,14 @@ function claimsOf(page) {
   return claims;
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "a wrong answer keeps its text, and only an answer with a place has a position"(stage) {
     const bell = { id: "t2", title: "Bell", question: "Year?", answers: ["1789"], points: 5, radius: 30, shown: true };
     const prize = { id: "t3", title: "Un año de café", question: "2 + 2?", answers: ["4"], points: 100, supply: 1 };
     await stage.cluster.play(huntOf("quiz", [ZOO, { ...bell, at: { lat: 52.51, lon: 13.4 } }, prize]));
-    const { context, page } = await phoneIn(stage, "quiz", "Anna");
+    const { context, page } = await phoneIn(stage, "quiz", "Anna", { serviceWorkers: "block" });
     const claims = claimsOf(page);
     const zoo = await show(stationOf(page, "Le zoo <b>"));
     await zoo.getByText("Qui vit <i>ici</i> ?").waitFor();

@@ -20,14 +20,16 @@ import {
 
 const timestamp = (ms) => new Date(ms).toISOString();
 
+export const singleNode = true;
+
 export const tests = {
   async "neighbours have names, and their reactions are shown and unlock a treasure"(stage) {
     const hug = { id: "hug", at: { x: 50, y: 50 }, radius: 10, points: 1090, shown: true, unlock: { reactions: 1 } };
     await stage.cluster.play(
       huntOf("social", { reactions: ["👏", "❤️", "🔥"], treasures: [...huntOf().treasures, hug] }),
     );
-    const nora = (await phoneIn(stage, "social", "Nora", { locale: "pt-PT" })).page;
-    const omar = (await phoneIn(stage, "social", "عمر <b>")).page;
+    const nora = (await phoneIn(stage, "social", "Nora", { serviceWorkers: "block", locale: "pt-PT" })).page;
+    const omar = (await phoneIn(stage, "social", "عمر <b>", { serviceWorkers: "block" })).page;
     await claimPin(omar, "Lighthouse");
     await claimPin(nora, "Crane");
     await said(omar, "Found: Lighthouse.");
@@ -57,7 +59,7 @@ export const tests = {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(huntOf("lagging"));
     await (await Player.join(home, "lagging", "Ben")).find("lighthouse");
-    const context = await stage.profile({ reducedMotion: "reduce" });
+    const context = await stage.profile({ serviceWorkers: "block" });
     // While `window.board` is set, polls bring that board beside the player's own new score and rank.
     await context.addInitScript(() => {
       const { parse } = JSON;
@@ -106,7 +108,10 @@ export const tests = {
     const [home] = stage.cluster.nodes;
     const treasures = huntOf().treasures.map((treasure) => ({ ...treasure, shown: true }));
     await stage.cluster.play(huntOf("storm", { treasures }));
-    const { page } = await phoneIn(stage, "storm", "Anna", { viewport: { width: 360, height: 480 } });
+    const { page } = await phoneIn(stage, "storm", "Anna", {
+      serviceWorkers: "block",
+      viewport: { width: 360, height: 480 },
+    });
     const [main, frog] = [page.locator("main"), rowOf(page, "Golden frog")];
     await frog.getByRole("button").waitFor();
     await (await Player.join(home, "storm", "Ben")).find("golden-frog");
@@ -183,7 +188,7 @@ export const tests = {
   async "an unlisted hunt is played by its link, with codes from any keyboard and a reason for each rejection"(stage) {
     const treasures = [{ id: "well", code: "KIWI2026", points: 10 }];
     await stage.cluster.play(huntOf("unlisted", { listed: false, join: { code: "KIWI" }, treasures }));
-    const page = await visit(stage, await stage.profile(), "/play/unlisted");
+    const page = await visit(stage, await stage.profile({ serviceWorkers: "block" }), "/play/unlisted");
     await page.getByRole("heading", { name: "Harbour Night" }).waitFor();
     for (const [name, reason] of [
       ["x".repeat(41), "too long"],

@@ -80,6 +80,8 @@ function inspect(page, id, file) {
   }, `/v1/hunts/${id}/files/${file}`);
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "stations of each kind are placed without tiles, ordered, removed and put on a route"(stage) {
     const taps = { count: 2, within_ms: 60000 };
@@ -188,7 +190,7 @@ export const tests = {
   async "a new hunt gets the street map with its first place, unless it is turned off; a published one never"(stage) {
     await withTiles(stage, async (template, asked) => {
       const environment = { CAIRN_HTTP_MAP_TILES: template, CAIRN_HTTP_MAP_ATTRIBUTION: "© Tiles" };
-      await withCluster(stage, { environment }, async (cluster) => {
+      await withCluster(stage, { names: ["n1"], environment }, async (cluster) => {
         const tiled = Object.assign(Object.create(stage), { cluster });
         const page = await visitAdmin(tiled, "/new", DESK);
         const streets = page.getByLabel("Show players a street map");

@@ -25,7 +25,7 @@ async function scoreMore(phone) {
 
 async function journey(stage) {
   const { cluster } = stage;
-  const phone = await visit(stage, await stage.profile({ permissions: [], reducedMotion: "reduce" }), "/");
+  const phone = await visit(stage, await stage.profile({ permissions: [] }), "/");
   await phone.getByRole("link", { name: /^Play: The Treasure/ }).tap();
   await press(phone, "Let's go");
   const guest = await phone.locator(".player").textContent();
@@ -38,7 +38,7 @@ async function journey(stage) {
   await stage.picture(phone, "stranger-play", { fullPage: true });
 
   // Every page comes from n1.
-  const laptop = await stage.screen({ reducedMotion: "reduce" });
+  const laptop = await stage.screen();
   const [screen, front, page] = await Promise.all(
     ["/screen/island", "/", "/"].map((path) => visit(stage, laptop, path)),
   );
@@ -98,7 +98,7 @@ async function atHome(stage) {
   for (const page of [admin, screen]) await showsQrCodeOf(page, `${site}/play/island`);
   await stage.picture(admin, "home-invite");
   await stage.picture(screen, "home-screen");
-  const phone = await open(await stage.profile({ permissions: [], reducedMotion: "reduce" }), `${site}/admin`);
+  const phone = await open(await stage.profile({ permissions: [] }), `${site}/admin`);
   await phone.getByRole("link", { name: "http://127.0.0.1:7801/admin" }).waitFor();
   await phone.goto(site);
   await phone.getByRole("link", { name: /^Play: The Treasure/ }).tap();

@@ -6,9 +6,6 @@ import { waitUntil } from "./harness/nodes.js";
 import { next, stationOf } from "./harness/play_steps.js";
 import { openTab, poll, said, scoreIs, sendCode, storedMe, visit, waiting } from "./harness/steps.js";
 
-/** Four phones that draw every celebration would keep a small machine busy. */
-const PLAIN = { deviceScaleFactor: 1, reducedMotion: "reduce" };
-
 const nothingWaits = (page) => page.getByText(/finds? to send/).waitFor({ state: "detached" });
 const signedOut = (page) => page.getByRole("alert").getByText("Your team has a new card").waitFor();
 const range = (length) => [...Array(length).keys()];
@@ -107,11 +104,11 @@ async function playFourPhones(stage, hunt, size) {
   const { cluster } = stage;
   await cluster.play(huntOf(hunt, { chain: size.chain, loose: size.actions + 3 }));
   const [team] = (await cairnctl(cluster, "teams", "add", hunt, "Foxes", `--url=${cluster.nodes[0].url}`)).teams;
-  const pages = await Promise.all(range(4).map(async () => scan(await stage.profile(PLAIN), team.link)));
+  const pages = await Promise.all(range(4).map(async () => scan(await stage.profile(), team.link)));
   for (const page of pages) await page.getByText("Foxes", { exact: true }).first().waitFor();
   const scoreAtCluster = (score) =>
     waitUntil(`a score of ${score}`, async () => {
-      const page = await cluster.nodes[1].ask("GET", `/v1/hunts/${hunt}/players/${team.player}?consistent=true`);
+      const page = await cluster.nodes.at(-1).ask("GET", `/v1/hunts/${hunt}/players/${team.player}?consistent=true`);
       assert.ok(Number(page.score) <= score, `a score of ${page.score}, not ${score}`);
       return Number(page.score) === score;
     });
@@ -122,6 +119,8 @@ async function playFourPhones(stage, hunt, size) {
   await scoreIs(pages[1], `${score + 300}`);
   await signedOut(pages[3]);
 }
+
+export const singleNode = true;
 
 export const tests = {
   "four phones lose no claim while one is offline, or when one is removed": (stage) =>

@@ -40,6 +40,8 @@ async function checkTemplates(stage, page) {
   return Object.fromEntries(made.map(({ name, hunt }) => [name, hunt]));
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "each template gives a private hunt without warnings in each language, and is published as it is"(stage) {
     const page = await visitAdmin(stage, "/new");

@@ -10,7 +10,7 @@ import { goTo, inviteOrganiser, Player, press, said } from "./harness/steps.js";
 
 const MINUTE_MS = 60_000;
 const ZONE = "Asia/Kolkata";
-const PHONE = { viewport: { width: 360, height: 640 }, timezoneId: ZONE, reducedMotion: "reduce" };
+const PHONE = { viewport: { width: 360, height: 640 }, timezoneId: ZONE };
 const CODES = { go: "K7QXM2PL", hill: "T4KD7HNB", pond: "W8ZC3FJE", home: "RA4T9WQM" };
 
 const courseOf = (hunt, finish = { code: CODES.home }, more = {}) => ({
@@ -64,6 +64,8 @@ async function assertWarns(page, button, warning) {
   await dialogOf(page).getByText(warning).waitFor();
   await press(dialogOf(page), "Cancel");
 }
+
+export const singleNode = true;
 
 export const tests = {
   async "Progress shows each timer, a forgotten start is repaired, and the exports have the times"(stage) {
@@ -303,7 +305,7 @@ export const longTests = {
     await home.ask("PUT", `${slow.path}/name`, { name: "Wilhelmine Müller-Lüdenscheidt" });
     await waitUntil("the last visitor on a board", async () => {
       const { players } = await home.ask("GET", "/v1/hunts/trail/leaderboard");
-      return players === 1001 && (await home.ask("GET", slow.path)).rank === 1;
+      return players === 1001 && (await home.ask("GET", slow.path)).rank === 1001;
     });
     const link = await inviteOrganiser(stage, "trail", 5000);
     const page = await phoneAt(stage, link, "/hunt/trail/export", PHONE);

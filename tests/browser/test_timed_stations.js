@@ -30,12 +30,14 @@ const calendar = (hunt, treasures) => ({ hunt, title: "Advent", plane: "flat", j
 /** 06:00 UTC, some days from today. */
 const morning = (days) => (Math.floor(Date.now() / DAY_MS) + days) * DAY_MS + 6 * HOUR_MS;
 
+export const singleNode = true;
+
 export const tests = {
   async "a calendar waits between its doors, and opens the next on time although the phone's clock is wrong"(stage) {
     const first = door(1, Date.now() - HOUR_MS);
     const later = [3, 4, 5, 6].map((number) => door(number, morning(number)));
     await stage.cluster.play(calendar("advent", [first, door(2, morning(2)), ...later]));
-    const context = await stage.profile({ reducedMotion: "reduce", timezoneId: "UTC" });
+    const context = await stage.profile({ serviceWorkers: "block", timezoneId: "UTC" });
     await context.clock.setSystemTime(Date.now() - 20000);
     const page = await visit(stage, context, "/play/advent#j=TENT");
     await join(page, "Anna");
@@ -86,7 +88,7 @@ export const tests = {
       { id: "gone", code: "GONE", points: 1, window: { from: iso(fromMs - HOUR_MS), to: iso(fromMs) } },
     ];
     await stage.cluster.play(calendar("close", [...others, door(2, fromMs, fromMs + 10 * MINUTE_MS)]));
-    const { context, page } = await phoneIn(stage, "close", "Anna");
+    const { context, page } = await phoneIn(stage, "close", "Anna", { serviceWorkers: "block" });
     await rowOf(page, "Door 2")
       .getByText(/^Closes in [89]:/)
       .waitFor();

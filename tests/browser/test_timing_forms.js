@@ -6,7 +6,7 @@ import { goTo, press, said, scoreIs, visitAdmin } from "./harness/steps.js";
 import { publishNew } from "./harness/template_steps.js";
 import { confirmFinish, resultTime, scoreDetails, stopwatch } from "./harness/timing_steps.js";
 
-const LAPTOP = { viewport: { width: 1400, height: 900 }, reducedMotion: "reduce" };
+const LAPTOP = { viewport: { width: 1400, height: 900 } };
 
 const field = (page, label) => page.getByLabel(label, { exact: true });
 const section = (page, name) => page.locator(".editor-bar").getByRole("link", { name }).click();
@@ -30,6 +30,8 @@ async function publishAgain(stage, page, id, version) {
   await said(page, `Version ${version} `);
   return stage.cluster.nodes[0].ask("GET", `/v1/hunts/${id}`);
 }
+
+export const singleNode = true;
 
 export const tests = {
   async "a hunt gets a timer with a limit, and divisions whose ids outlast their titles"(stage) {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 
-import { huntOf, inviteOrganiser, Player, visitAdmin, visitOrganiser } from "./harness/steps.js";
+import { goTo, huntOf, inviteOrganiser, Player, visitAdmin, visitOrganiser } from "./harness/steps.js";
 
 const PHONE = { viewport: { width: 360, height: 740 } };
 const PICTURE = Buffer.concat([Buffer.from("\x89PNG\r\n\x1a\n", "latin1"), Buffer.alloc(300_000)]);
@@ -14,6 +14,8 @@ const figuresOf = (card) =>
 
 const assertFits = async (page) =>
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "it scrolls sideways");
+
+export const singleNode = true;
 
 export const tests = {
   async "two hunts with one title differ in id, organiser and usage"(stage) {
@@ -64,19 +66,21 @@ export const tests = {
     await cardOf(phone, twin).getByText("2 von 2").waitFor();
     await assertFits(phone);
     await stage.picture(phone, "usage-cards-phone", { fullPage: true });
+    await phone.getByRole("button", { name: "English" }).click();
     for (const part of ["hunt", "edit"]) {
-      const page = await visitAdmin(stage, `/${part}/${twin}`, PHONE);
-      await page.locator(".identity").filter({ hasText: twin }).getByText("has an organiser").waitFor();
-      await assertFits(page);
-      await stage.accessible(page);
-      await stage.picture(page, `usage-${part}-phone`);
+      await goTo(phone, `/${part}/${twin}`);
+      await phone.locator(part === "hunt" ? ".dock" : ".editor-bar").waitFor();
+      await phone.locator(".identity").filter({ hasText: twin }).getByText("has an organiser").waitFor();
+      await assertFits(phone);
+      await stage.accessible(phone);
+      await stage.picture(phone, `usage-${part}-phone`);
     }
 
-    const player = await visitAdmin(stage, `/hunt/${twin}/${ada.id}`);
-    const roles = player.getByRole("region", { name: "Corrections" }).locator(".badge");
+    await goTo(phone, `/hunt/${twin}/${ada.id}`);
+    const roles = phone.getByRole("region", { name: "Corrections" }).locator(".badge");
     await roles.first().waitFor();
     assert.deepEqual(await roles.allInnerTexts(), ["organiser", "administrator"]);
-    await stage.picture(player, "usage-roles", { fullPage: true });
+    await stage.picture(phone, "usage-roles", { fullPage: true });
   },
 
   async "a template keeps the listing that the administrator chose"(stage) {

@@ -36,8 +36,8 @@ async function startRally(stage, hunt, starts) {
   return teams;
 }
 
-async function phoneOf(stage, { hunt, token }, options) {
-  const context = await stage.profile({ reducedMotion: "reduce", ...options });
+async function phoneOf(stage, { hunt, token }) {
+  const context = await stage.profile({ serviceWorkers: "block" });
   const page = await visit(stage, context, `/play/${hunt}#t=${token}`);
   await eventually(page, page.locator(".task:not(.waiting), .lobby .main, .lobby + .dock .main"));
   return page;
@@ -48,6 +48,8 @@ async function afterPoll(page) {
   for (let round = 0; round < 2; round++)
     await Promise.all([page.waitForResponse(/\/players\/[^/]*\?info/), poll(page)]);
 }
+
+export const singleNode = true;
 
 export const tests = {
   async "the arrow points to each team's own next station, and is absent if that has no place"(stage) {
@@ -113,7 +115,7 @@ export const tests = {
     const treasures = ["one", "two", "three"].map((id) => question(id, `Station ${id}`));
     const hunt = teamHunt("steady", treasures, { look: { teams: true, welcome: "Stay together." } });
     const [team] = await startRally(stage, hunt, { Owls: "one" });
-    const page = await phoneOf(stage, team, { serviceWorkers: "block" });
+    const page = await phoneOf(stage, team);
     await page.getByText("Stay together.").waitFor(); // they came after the start
     await press(page, "Let's go");
     await hasFocus(page.getByRole("heading", { name: "1. Station one" }));
@@ -222,7 +224,7 @@ export const tests = {
       key: randomUUID(),
       name: "Owls",
     });
-    const page = await phoneOf(stage, { hunt: "pocket", token }, { serviceWorkers: "block" });
+    const page = await phoneOf(stage, { hunt: "pocket", token });
     await stationOf(page, "First").waitFor();
     // The page starts again ten minutes later, with its history and what it had stored.
     await page.addInitScript(() => (Date.now = () => new Date().getTime() + 601000));
@@ -244,7 +246,7 @@ export const tests = {
       stage.cluster.play(teamHunt("corners", hidden, { look: {} })),
       stage.cluster.play(teamHunt("free", free, { look: {} })),
     ]);
-    const { context, page } = await phoneIn(stage, "corners", "Anna", { viewport: SMALL });
+    const { context, page } = await phoneIn(stage, "corners", "Anna", { serviceWorkers: "block", viewport: SMALL });
     await page.getByRole("heading", { name: "Find a hidden place" }).waitFor();
     await claimHere(page);
     await next(stationOf(page, "Pump 0"));

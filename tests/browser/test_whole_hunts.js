@@ -17,20 +17,19 @@ const PHONES = [SMALL, LARGE].flatMap((viewport) =>
   ["light", "dark"].map((colorScheme) => ({ viewport, colorScheme })),
 );
 
-/** Resolves to the templates without times, those in `timed`, and the two samples that players can join. */
-async function publishAll(stage, timed = TIMED_TEMPLATE_NAMES) {
+/** Resolves to the hunts of these templates, and the sample of a photo safari. */
+async function publishAll(stage, templates) {
   const [node] = stage.cluster.nodes;
-  const admin = await visitAdmin(stage, "/new", { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
+  const admin = await visitAdmin(stage, "/new", { viewport: { width: 1280, height: 720 } });
   const hunts = [];
-  for (const name of [...TEMPLATE_NAMES, ...timed]) hunts.push(await publishTemplate(stage, admin, name));
+  for (const name of templates) hunts.push(await publishTemplate(stage, admin, name));
   await admin.close();
-  // This stands for Start now. The samples are published later, so they are the last to take effect.
+  // This stands for Start now. The sample is published later, so it is the last to take effect.
   const started = { lobby: undefined, version: undefined, active_from_epoch: undefined };
   for (const hunt of hunts.filter(({ lobby }) => lobby))
     await node.ask("PUT", `/v1/hunts/${hunt.hunt}`, { ...hunt, ...started });
-  await Promise.all([stage.cluster.play(SAFARI), publishIsland(stage.cluster, "island")]);
-  const samples = await Promise.all(["safari", "island"].map((id) => node.ask("GET", `/v1/hunts/${id}`)));
-  return [...hunts, ...samples];
+  await stage.cluster.play(SAFARI);
+  return [...hunts, await node.ask("GET", "/v1/hunts/safari")];
 }
 
 /** Does what the task in view asks for. */
@@ -60,7 +59,7 @@ async function settledView(page) {
 
 /** `check` looks at each view. */
 async function playToTheEnd(stage, hunt, phone, check) {
-  const context = await stage.profile({ ...phone, reducedMotion: "reduce", serviceWorkers: "block" });
+  const context = await stage.profile({ ...phone, serviceWorkers: "block" });
   const page = await visit(stage, context, `/play/${hunt.hunt}#j=${hunt.join.code}`);
   await join(page, `Owls ${phone.viewport.width} ${phone.colorScheme}`, undefined, { name: /name/i, start: "Start" });
   await eventually(page, page.locator(".task:not(.waiting), .overview"));
@@ -101,10 +100,13 @@ async function playToTheEnd(stage, hunt, phone, check) {
   await page.close();
 }
 
+export const singleNode = true;
+
 export const tests = {
-  async "each template and sample shows every task without scrolling on a small phone, and can be finished"(stage) {
-    // The other timed templates have no view that these lack.
-    for (const [at, hunt] of (await publishAll(stage, ["Score orienteering", "Advent calendar"])).entries())
+  async "a rally, a prize rush and a safari show every task without scrolling on a small phone, and can be finished"(
+    stage,
+  ) {
+    for (const [at, hunt] of (await publishAll(stage, ["School rally", "Prize rush"])).entries())
       await playToTheEnd(stage, hunt, PHONES[at % 2], assertTaskVisible);
   },
 };
@@ -113,7 +115,9 @@ export const longTests = {
   async "each template and sample can be finished at both sizes, in light and dark, and every view is accessible"(
     stage,
   ) {
-    const hunts = await publishAll(stage);
+    const hunts = await publishAll(stage, [...TEMPLATE_NAMES, ...TIMED_TEMPLATE_NAMES]);
+    await publishIsland(stage.cluster, "island");
+    hunts.push(await stage.cluster.nodes[0].ask("GET", "/v1/hunts/island"));
     for (const phone of PHONES) {
       for (const hunt of hunts) {
         // These have the stations of other templates, so each size gets one scheme.
