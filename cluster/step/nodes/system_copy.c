@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster/step/nodes/join.h"
+#include "cluster/step/nodes/last_addresses.h"
 #include "cluster/step/nodes/links.h"
 #include "cluster/step/replicas/moves.h"
 #include "cluster/step/snapshots/snapshots.h"
@@ -167,8 +168,10 @@ void system_copy_request(struct cluster *cluster, uint64_t node)
         .system_pull = {.have = system_known_index(cluster),
                         .index = copy->reading_index,
                         .chunk = copy->reader.snapshot.chunks,
-                        /* A replica's own state changes only through its log. */
-                        .changes = !system_is_ours(cluster)},
+                        /* Changes need a state to apply to, and a replica's own changes only
+                         * through its log. */
+                        .changes =
+                            cluster_settings(cluster) != nullptr && !system_is_ours(cluster)},
     };
     cluster_send(cluster, node, &message);
 }
@@ -186,8 +189,11 @@ bool system_copy_resume(struct cluster *cluster)
         return false;
     const struct member *sender = system_restore_member(copy->reader.system, copy->sender);
     if (sender != NULL && sender->id != cluster->config.node &&
-        system_state_find_member(cluster->system, sender->id) == NULL)
-        links_dial(cluster, sender->id, sender->peer);
+        system_state_find_member(cluster->system, sender->id) == NULL) {
+        /* No new address is logged during a migration, or without a quorum. */
+        const char *newer = last_addresses_after(cluster, sender->id, sender->boot);
+        links_dial(cluster, sender->id, newer != nullptr ? newer : sender->peer);
+    }
     system_copy_request(cluster, copy->sender);
     return true;
 }
