@@ -7,7 +7,7 @@ import { drawing } from "./harness/photos.js";
 import { stationOf } from "./harness/play_steps.js";
 import { withProxy } from "./harness/proxies.js";
 import { isCached, isControlled, replaceWorker } from "./harness/service_worker.js";
-import { eventually, huntOf, join, open, poll, press, scoreIs, sendCode, waiting } from "./harness/steps.js";
+import { eventually, huntOf, join, open, openTab, poll, press, scoreIs, sendCode, waiting } from "./harness/steps.js";
 
 const CALM = { reducedMotion: "reduce" };
 const GATE = { id: "gate", code: "K7QXM2PLRA", points: 10 };
@@ -107,9 +107,12 @@ export const upgradeTests = {
       let turn = 0;
       pick = () => cluster.nodes[turn++ % 2];
       await cluster.play(huntOf("harbour", { treasures: [...UNPLACED, CRANE] }));
-      await eventually(tab, tab.getByRole("application"));
+      await eventually(tab, tab.getByText("Crane"));
+      await openTab(tab, "Map");
+      await tab.getByRole("application").waitFor();
       await sendCode(tab, FROG.code);
       await scoreIs(tab, "5");
+      await openTab(tab, "More");
       await switchToFrench(tab);
       await tab.reload();
       await scoreIs(tab, "5");
