@@ -11,7 +11,6 @@
 #define PEER_BOOT 5
 
 static struct stage stage;
-static uint32_t peer_level_marked = LEVEL_NEWEST;
 
 uint64_t clock_system_us(clockid_t id)
 {
@@ -81,7 +80,7 @@ static inline void receive_level(uint64_t id)
                                           .level = {.node = id,
                                                     .boot = PEER_BOOT,
                                                     .known = LEVEL_NEWEST,
-                                                    .marked = peer_level_marked,
+                                                    .marked = LEVEL_NEWEST,
                                                     .command = &none}});
 }
 

@@ -12,7 +12,6 @@ static int teardown(void **state)
     (void)state;
     stage_close(&stage);
     stage_level = stage_level_known = stage_level_marked = 0;
-    peer_level_marked = LEVEL_NEWEST;
     stage_row = NULL;
     return 0;
 }
@@ -87,21 +86,14 @@ TEST(a_forwarded_request_gets_the_reason_too)
     assert_migrating();
 }
 
-TEST(a_migration_names_a_lost_member_and_ends_without_it_despite_a_hold)
+TEST(a_hold_does_not_stop_a_migration_but_the_level_after_it)
 {
-    stage_level = peer_level_marked = LEVEL_FIRST;
-    open_clocked_stage();
-    add_silent_member(2);
+    stage_level = LEVEL_FIRST;
+    stage_open(&stage, stage_no_text);
+    stage.node.frozen = true;
     post(&stage, LEVEL "/hold", "");
-    assert_status(200);
-    pass_epochs(&stage, 20);
-    call(&stage, "GET", "/v1/hunts");
-    assert_migrating();
-    assert_true(body_has("`cairnctl level raise --without n2`"));
-
-    post(&stage, LEVEL "/raise?without=n2", "");
-    assert_status(200);
-    post(&stage, LEVEL "/hold", "");
+    assert_true(body_has("\"migrating\":true"));
+    stage.node.frozen = false;
     pass_epochs(&stage, 2);
     get(&stage, "/v1/hunts");
     get(&stage, LEVEL);
@@ -113,7 +105,9 @@ TEST(a_migration_names_a_lost_member_and_ends_without_it_despite_a_hold)
 TEST(a_node_that_has_not_replayed_the_migration_does_not_reject_a_hunt_for_good)
 {
     stage_level_marked = LEVEL_SERVED_MIN;
-    open_at(LEVEL_FIRST);
+    stage_level = LEVEL_FIRST;
+    stage_open(&stage, stage_no_text);
+    stage.node.frozen = true;
     put_hunt(&stage, "/v1/hunts/harbour?dry_run=true",
              "hunt: harbour\nplane: flat\ntreasures: [{ id: gate, code: K7QX, points: 1 }]\n");
     assert_problem(503, "unavailable", "");
