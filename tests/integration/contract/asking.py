@@ -93,7 +93,7 @@ class Contract:
 
         def is_active():
             # A range's log enters an epoch later than the clock does, and players' pages follow the log.
-            status = self.get("/v1/cluster", node=node).value
+            status = json.loads(send(node or self.node, "GET", "/v1/cluster").body)
             return status["time_ms"] - status["epoch_lag_ms"] >= active * status["epoch_ms"]
 
         wait_until("epoch %d" % active, is_active)

@@ -57,6 +57,7 @@ class Description:
         self.codes = set()
         self.outcomes = set()
         self.validators = {}
+        self.valid = set()   # pairs of schema and value, as text: headers and problems recur
 
     def find(self, method, target):
         """A HEAD is answered like a GET. A plain path comes before one with parameters."""
@@ -84,8 +85,14 @@ class Description:
         return self.validators[key]
 
     def faults(self, schema, value):
-        return ["%s: %s" % ("/".join(map(str, one.absolute_path)), one.message[:300])
-                for one in self.validator(schema).iter_errors(value)]
+        key = repr((schema, value))
+        if key in self.valid:
+            return []
+        faults = ["%s: %s" % ("/".join(map(str, one.absolute_path)), one.message[:300])
+                  for one in self.validator(schema).iter_errors(value)]
+        if not faults:
+            self.valid.add(key)
+        return faults
 
     def check(self, method, target, answer):
         operation = self.find(method, target)

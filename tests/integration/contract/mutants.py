@@ -45,6 +45,16 @@ OPTIONAL_IN = {"putAdjustment": {"score"}, "withdrawAdjustment": {"score"}, "ren
 # Whose members have names of the players' or the organiser's choice.
 FREE = {"reactions", "titles", "places", "points", "starts"}
 
+# Only this many items of a list are changed.
+ITEMS = 2
+
+
+def shortened(value):
+    """The value without the other items, which would be validated again for every mutant."""
+    if isinstance(value, dict):
+        return {key: shortened(member) for key, member in value.items()}
+    return [shortened(item) for item in value[:ITEMS]] if isinstance(value, list) else value
+
 
 def objects(value, path=()):
     """Paths of all objects in the value, itself included."""
@@ -54,7 +64,7 @@ def objects(value, path=()):
             if key not in FREE or not isinstance(member, dict):
                 yield from objects(member, path + (key,))
     elif isinstance(value, list):
-        for at, item in enumerate(value[:2]):
+        for at, item in enumerate(value[:ITEMS]):
             yield from objects(item, path + (at,))
 
 
@@ -75,8 +85,12 @@ def other_type(value):
 
 
 def changed(value, path, change):
-    mutant = copy.deepcopy(value)
-    change(at(mutant, path))
+    """Copies only the containers on the path."""
+    mutant = copy.copy(value)
+    if path:
+        mutant[path[0]] = changed(value[path[0]], path[1:], change)
+    else:
+        change(mutant)
     return mutant
 
 

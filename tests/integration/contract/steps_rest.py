@@ -8,7 +8,7 @@ import re
 
 from harness import SOURCE
 from integration.contract.asking import expect
-from integration.contract.mutants import mutants
+from integration.contract.mutants import mutants, shortened
 
 CODES_NOT_PROVOKED = {
     "list_too_long": "needs a million winners: tests/unit/node/routes/test_routes_proof.c",
@@ -91,13 +91,18 @@ def every_code_of_the_sources_is_described(contract):
 
 def nearly_right_answers_are_refused(contract):
     description = contract.description
-    survivors, tried = [], 0
+    survivors, tried, problems = [], 0, set()
     for (name, status, _, _), (schema, value) in description.bodies.items():
         if not isinstance(value, dict):
             continue
-        for what, mutant in mutants(value, name):
+        if status >= "400":  # most operations share the same problems
+            if repr((schema, value)) in problems:
+                continue
+            problems.add(repr((schema, value)))
+        validator, short = description.validator(schema), shortened(value)
+        for what, mutant in mutants(short if validator.is_valid(short) else value, name):
             tried += 1
-            if description.validator(schema).is_valid(mutant):
+            if validator.is_valid(mutant):
                 survivors.append("%s %s %s" % (name, status, what))
     assert tried > 1000, tried
     assert not survivors, "\n".join(survivors[:40])
