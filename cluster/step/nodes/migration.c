@@ -38,13 +38,16 @@ static bool shares_data(const struct cluster *cluster, uint64_t node)
            !system_state_left_out(cluster->system, node);
 }
 
-/* A peer with the newer mark shows that the cluster has risen, and only this node is behind. */
+/* Either node's mark shows that every member has supported LEVEL_SERVED_MIN, whatever this node
+ * has applied so far. */
 bool migration_accepts(struct cluster *cluster, const struct level_peer *peer)
 {
     struct migration *migration = &cluster->levels.migration;
-    if (!migration->refused && cluster_level(cluster) < LEVEL_SERVED_MIN &&
-        peer->known < LEVEL_NEWEST && peer->marked < LEVEL_SERVED_MIN &&
-        shares_data(cluster, peer->node)) {
+    const bool is_marked = cluster->levels.marked >= LEVEL_SERVED_MIN ||
+                           cluster->levels.marking >= LEVEL_SERVED_MIN ||
+                           peer->marked >= LEVEL_SERVED_MIN;
+    if (!migration->refused && !is_marked && cluster_level(cluster) < LEVEL_SERVED_MIN &&
+        peer->known < LEVEL_NEWEST && shares_data(cluster, peer->node)) {
         const char *name = cluster_node_name(cluster, peer->node);
         migration->refused = true;
         (void)snprintf(migration->reason, sizeof migration->reason,

@@ -140,7 +140,13 @@ TEST(nodes_may_die_at_each_step)
 
 TEST(a_restarted_node_serves_although_its_system_state_predates_the_migration)
 {
-    begin(LEVEL_FIRST);
+    begin_without_n3(LEVEL_FIRST);
+    sim->snapshot_bytes = 1;
+    sim_restart(sim, 0);
+    SIM_AWAIT(sim, disk_find(&sim->nodes[0].disk, GROUP_SYSTEM)->snapshot_index > 0, PATIENCE_MS);
+    sim->snapshot_bytes = 0;
+    sim_restart(sim, 0);
+    sim_restart(sim, 2);
     assert_migrates_and_serves();
     sim->silent_group = GROUP_SYSTEM;
     for (uint32_t node = 0; node < NODES; node++)
@@ -157,7 +163,7 @@ TEST(a_restarted_node_serves_although_its_system_state_predates_the_migration)
     play_fini(&play);
 }
 
-/* n1 hears this from the node, and nothing from its real peers. */
+/* n1 hears this advertisement. */
 static void hear(uint64_t node, uint32_t known, uint32_t marked)
 {
     const struct level_command none = {};
@@ -196,14 +202,14 @@ TEST(a_member_of_an_older_release_stops_a_migrating_node_before_it_marks)
 
 TEST(a_stranger_or_a_member_that_has_migrated_stops_nothing)
 {
-    begin_unheard(LEVEL_FIRST);
+    begin_without_n3(LEVEL_FIRST);
     hear(9000, LEVEL_SERVED_MIN, LEVEL_FIRST);
-    hear(sim->members[1].id, LEVEL_SERVED_MIN, LEVEL_SERVED_MIN);
+    hear(sim->members[2].id, LEVEL_SERVED_MIN, LEVEL_SERVED_MIN);
     assert_null(cluster_migration_refusal(core(0)));
     play_fini(&play);
 }
 
-TEST(an_older_release_does_not_stop_a_node_that_serves)
+TEST(an_older_release_does_not_stop_a_founder_at_a_served_level)
 {
     begin_unheard(LEVEL_SERVED_MIN);
     hear(sim->members[1].id, LEVEL_SERVED_MIN - 1, LEVEL_FIRST);

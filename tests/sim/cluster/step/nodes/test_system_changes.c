@@ -100,7 +100,7 @@ static void count_afresh(void)
     memset(&seen, 0, sizeof seen);
 }
 
-/* The nodes support this level; 0: the newest. Caps and snapshots are as set in `sim`. */
+/* Caps and snapshots are as set in `sim`. */
 static void found(void)
 {
     found_three_and_join(0);
@@ -210,6 +210,15 @@ TEST(a_node_that_lags_by_more_bytes_than_are_kept_gets_one_full_copy)
     }
     sim_run(sim, 6000);
     assert_one_copy_each_then_changes();
+}
+
+TEST(a_first_copy_finishes_although_the_sender_has_every_change)
+{
+    sim->caps.system_copy_chunks = 1;
+    sim_found(sim, 3);
+    sim_settle(sim);
+    sim_join(sim, 3, 0);
+    SIM_AWAIT(sim, cluster_settings(core(3)) != NULL, PATIENCE_MS);
 }
 
 TEST(copies_finish_while_entries_keep_coming)
