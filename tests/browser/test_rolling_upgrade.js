@@ -58,7 +58,7 @@ async function openAdmin(stage, base) {
 /** The language changes only once its texts have been loaded. */
 async function switchToFrench(page) {
   await page.getByRole("button", { name: "Français" }).dispatchEvent("click");
-  await page.locator("html[lang=fr]").waitFor();
+  await page.locator("html[lang=fr]").waitFor({ state: "attached" });
 }
 
 async function raiseLevel({ nodes }) {
