@@ -24,6 +24,7 @@ static void lab_init(struct lab *lab, uint32_t supply)
 {
     memset(lab, 0, sizeof *lab);
     stage_init(&lab->stage, 4);
+    stage_set_level(&lab->stage, LEVEL_FIRST);
     lab->stage.definition.emoji_count = 2;
     lab->stage.definition.emoji[0] = FIRE;
     lab->stage.definition.emoji[1] = CLAP;
