@@ -201,7 +201,8 @@ static struct reach_message describe(struct cluster *cluster)
         .stalled = is_recent(cluster, cluster->detours.stalled_ms), .list = list, .count = count};
 }
 
-/* A peer learns at once that it is heard again, or no longer. */
+/* A peer learns at once that it is heard again, or no longer. Its first REACH waits for its level,
+ * which shows that it is connected: an earlier one would be lost, and the next takes a second. */
 static void send_reach(struct cluster *cluster, bool to_all)
 {
     struct message message = {.kind = MESSAGE_REACH};
@@ -214,6 +215,8 @@ static void send_reach(struct cluster *cluster, bool to_all)
         const bool news =
             !reach->sent || heard != reach->sent_heard || silent != reach->sent_silent;
         if (!news && (!to_all || (!heard && membership_gone(cluster, link->node))))
+            continue;
+        if (level_shared(cluster, link->node) < LEVEL_SERVED_MIN)
             continue;
         if (message.reach.list == NULL)
             message.reach = describe(cluster);
