@@ -56,8 +56,6 @@ function launch(cluster) {
       "--disable-software-rasterizer",
       // One process fewer, as in Android's WebView. This list replaces playwright's, so it repeats its feature.
       "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface",
-      // A page lives for seconds, which is too short to repay V8's optimising compilers.
-      "--js-flags=--no-maglev --no-opt",
       `--host-resolver-rules=${[...names, "MAP * ~NOTFOUND", "EXCLUDE 127.0.0.1"].join(", ")}`,
       `--ignore-certificate-errors-spki-list=${key}`,
     ],
