@@ -137,6 +137,7 @@ export const upgradeTests = {
 
       await screen.getByRole("listitem").filter({ hasText: "Ben" }).getByText("110", { exact: true }).waitFor();
       await press(admin, "Pause");
+      await press(admin.getByRole("dialog"), "Pause");
       await admin.getByRole("button", { name: "Resume", exact: true }).waitFor();
       for (const page of [admin, screen]) await switchToFrench(page);
       assert.deepEqual(proxy.strays, []);
