@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# ./dev release: one step for each job of .github/workflows/release.yml; see docs/releases.md. Sourced by ./dev.
+# ./dev release: one step for each job of .github/workflows/release.yml; see CONTRIBUTING.md. Sourced by ./dev.
 
 DIST=$PWD/build/dist     # the files to download
 IMAGES=$PWD/build/images # one archive for each architecture

@@ -1,4 +1,4 @@
-# A release from a tag; see docs/releases.md. Started by hand, it builds everything and publishes nothing.
+# A release from a tag; see CONTRIBUTING.md. Started by hand, it builds everything and publishes nothing.
 name: Release
 
 on:

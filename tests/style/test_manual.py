@@ -1,4 +1,4 @@
-"""Every shell block of the README and docs/ is typed by a test, or is listed with its reason in untyped_blocks.txt.
+"""Every shell block of the README, CONTRIBUTING.md and docs/ is typed by a test, or is listed in untyped_blocks.txt.
 
 A test claims a section's blocks with `first, second = blocks(PAGE, HEADING)`, and must use each name that is not `_`.
 `Manual(PAGE, ...)` claims a whole page, and itself reports the commands that were not run."""
@@ -15,8 +15,8 @@ from harness.manual import sections
 Block = tuple[str, str, int]  # page, heading, and position in the section from 1
 
 LANGUAGES = {"", "sh", "c", "csharp", "csv", "js", "json", "python", "sql", "text", "yaml"}
-PAGES = {path.removeprefix("docs/") if path != "README.md" else "../README.md": (SOURCE / path).read_text("utf-8")
-         for path in tree.files(SOURCE) if re.fullmatch(r"README\.md|docs/.*\.md", path)}
+PAGES = {path.removeprefix("docs/") if "/" in path else f"../{path}": (SOURCE / path).read_text("utf-8")
+         for path in tree.files(SOURCE) if re.fullmatch(r"(README|CONTRIBUTING)\.md|docs/.*\.md", path)}
 TESTS = {path: (SOURCE / path).read_text("utf-8") for path in tree.files(SOURCE)
          if re.fullmatch(r"tests/(?!style/test_manual).*\.py", path)}
 

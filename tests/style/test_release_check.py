@@ -8,7 +8,7 @@ from harness import SOURCE
 from harness.cases import main
 from harness.manual import blocks, typed
 
-TAG, = blocks("releases.md", "Making a release")
+TAG, = blocks("../CONTRIBUTING.md", "Making a release")
 
 
 def git(folder: str, *words: str) -> None:
@@ -40,12 +40,12 @@ def test_the_tag_must_match_the_version(folder: str) -> None:
 
 
 def test_the_manuals_commands_push_a_checked_tag(folder: str) -> None:
-    make_repository(folder, "0.5.0")
-    git(folder, "tag", "--delete", "v0.5.0")
+    make_repository(folder)
+    git(folder, "tag", "--delete", "v1.2.3")
     git(folder, "init", "--bare", ".git/origin")
     git(folder, "remote", "add", "origin", ".git/origin")
     typed(TAG, folder=folder, GIT_CONFIG_GLOBAL="/dev/null", GIT_COMMITTER_NAME="Test", EMAIL="test@cairn.example")
-    git(folder + "/.git/origin", "rev-parse", "--verify", "v0.5.0")
+    git(folder + "/.git/origin", "rev-parse", "--verify", "v1.2.3")
 
 
 def test_the_checkout_must_be_the_tagged_commit(folder: str) -> None:
