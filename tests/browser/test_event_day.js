@@ -304,8 +304,8 @@ export const longTests = {
     await home.ask("PUT", `/v1/hunts/barred/players/${banned.player}/ban`, {});
     await addTeams(page, "B\nC");
     await page.getByText("The hunt has no place left for “C”.").waitFor();
-    // The list does not show that the banned team keeps its place, so other ranges were tried.
-    assert.ok(requests.filter((path) => path.endsWith("/join")).length >= 512);
+    // The list does not show that the banned team keeps its place, so the cluster was asked.
+    assert.equal(requests.filter((path) => path.endsWith("/join")).length, 1);
     await home.ask("DELETE", `/v1/hunts/barred/players/${banned.player}/ban`, {});
 
     await button(page, "Reopen joining").tap();
