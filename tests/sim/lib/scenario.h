@@ -48,12 +48,9 @@ static inline bool has_complete_board(uint32_t node, uint64_t epoch)
     return complete;
 }
 
-/* Founds a cluster on three nodes of an empty simulation, and has the others join. The nodes
- * support this level; 0: the newest. */
-static inline void found_three_and_join(uint32_t level)
+/* Founds a cluster on three nodes of an empty simulation, and has the others join. */
+static inline void found_three_and_join(void)
 {
-    for (uint32_t node = 0; node < sim->count; node++)
-        sim->nodes[node].knows = level;
     sim_found(sim, 3);
     sim_settle(sim);
     for (uint32_t node = 3; node < sim->count; node++)

@@ -110,7 +110,7 @@ TEST(moves_finish_although_heartbeats_use_up_the_capacity_of_a_step)
         sim->settings.founding_replicas = 3;
         sim->caps.step_effects = 4;
         sim_run(sim, delay_ms);
-        found_three_and_join(0);
+        found_three_and_join();
         const uint32_t drained = (sim_leader(sim, GROUP_SYSTEM) + 1) % 6;
         assert_int_equal(roster_order(&play, drained, MEMBER_STATE_DRAINING, false), STATUS_OK);
         SIM_POLL(sim,

@@ -82,7 +82,7 @@ static void found(uint32_t snapshot_bytes)
     sim->settings.replace_after_ms = 600000;
     sim->snapshot_bytes = snapshot_bytes;
     sim->fate = fate;
-    found_three_and_join(0);
+    found_three_and_join();
     play_define(&play, play_hunt(1));
     AWAIT(system_states_agree());
     copied_bytes = 0;

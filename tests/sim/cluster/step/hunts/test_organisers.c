@@ -76,7 +76,7 @@ static void found(void)
     sim->settings.founding_replicas = 3;
     sim->settings.replace_after_ms = 600000;
     sim->snapshot_bytes = 500;
-    found_three_and_join(0);
+    found_three_and_join();
     play_define(&play, hunt_for(QUOTA));
     AWAIT(system_states_agree());
     assert_false(system_is_ours(sim->nodes[NODES - 1].core));

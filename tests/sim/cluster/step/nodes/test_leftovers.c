@@ -18,7 +18,7 @@ static int begin(void **state)
     (void)state;
     memset(&play, 0, sizeof play);
     sim_init_empty(sim, 5, 1, 1000);
-    found_three_and_join(0);
+    found_three_and_join();
     return 0;
 }
 

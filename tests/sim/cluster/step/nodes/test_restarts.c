@@ -74,7 +74,7 @@ static uint32_t begin_with_four(void)
     memset(&play, 0, sizeof play);
     sim_init_empty(sim, 4, 4, EPOCH_MS);
     sim->settings.founding_replicas = 3;
-    found_three_and_join(0);
+    found_three_and_join();
     roster_await_stable(&play);
     uint32_t node = 0;
     while (roster_holds(&play, node, GROUP_SYSTEM))

@@ -103,7 +103,7 @@ static void count_afresh(void)
 /* Caps and snapshots are as set in `sim`. */
 static void found(void)
 {
-    found_three_and_join(0);
+    found_three_and_join();
     await_agreement();
     count_afresh();
 }

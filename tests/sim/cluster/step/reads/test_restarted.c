@@ -93,7 +93,7 @@ static int set_up(void **state)
     sim->snapshot_bytes = UINT32_MAX;
     sim->settings.founding_replicas = REPLICAS;
     sim->settings.replace_after_ms = 3600 * 1000;
-    found_three_and_join(0);
+    found_three_and_join();
     SIM_POLL(sim, find_holders(), PLAY_GROWN_MS, 10);
     play_begin(&play, play_hunt(1));
     for (uint32_t number = 0; number < PLAYERS; number++) {

@@ -60,7 +60,7 @@ static void begin(uint32_t nodes, uint32_t level)
     sim->settings.founding_replicas = 3;
     sim->settings.replace_after_ms = REPLACE_MS;
     sim->founding_level = level;
-    found_three_and_join(0);
+    found_three_and_join();
     sim_run(sim, 5000);
     SIM_POLL(sim, have_voters(3) && all_say(1), PATIENCE_MS, 10);
 }

@@ -335,7 +335,7 @@ TEST(a_publishing_loop_writes_a_mebibyte_a_second_to_each_node_after_its_burst)
     for (uint32_t nodes = 3; nodes <= 6; nodes += 3) {
         sim_init_empty(sim, nodes, PACE_RANGES * nodes / 3, 1000);
         sim->settings.founding_replicas = 3;
-        found_three_and_join(0);
+        found_three_and_join();
         sim_run(sim, 20000);
         create_hunts(1);
         assert_in_range(publish_in_loops(GREEDY, 1, 4), 16 * MIB, (16 + 4 + 4) * MIB);
