@@ -95,6 +95,7 @@ endif()
 set(environment
     "CAIRN_BIN=${PROJECT_BINARY_DIR}/bin"
     "CAIRN_SOURCE=${PROJECT_SOURCE_DIR}"
+    "PYTHONPYCACHEPREFIX=${PROJECT_BINARY_DIR}/pycache"
     "ASAN_OPTIONS=detect_stack_use_after_return=1:strict_string_checks=1:clear_shadow_mmap_threshold=16777216"
     "UBSAN_OPTIONS=print_stacktrace=1"
     "TSAN_OPTIONS=suppressions='${CMAKE_CURRENT_SOURCE_DIR}/tsan.supp':halt_on_error=1:second_deadlock_stack=1")

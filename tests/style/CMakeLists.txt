@@ -26,18 +26,23 @@ foreach(linter IN ITEMS format python shell javascript)
 endforeach()
 cairn_test(lint_pages_format lint ${limit} COMMAND "${nodejs}" "${root}/tests/browser/format.js")
 cairn_test(lint_pages_types lint ${limit} COMMAND "${nodejs}" "${here}/page_types.mjs")
-cairn_test(lint_chaos_types lint ${limit}
-    COMMAND env "MYPYPATH=${root}/chaos/rig:${root}/tests:${root}/clients/python" mypy --strict --explicit-package-bases
-            --python-version 3.11 --cache-dir=/dev/null "${root}/chaos/rig" "${root}/chaos/rig/cairn-chaos"
-            "${root}/tests/harness")
-cairn_test(lint_scripts_types lint ${limit}
-    COMMAND env "MYPYPATH=${root}/scripts:${root}/chaos/rig:${root}/tests:${root}/clients/python" mypy --strict
-            --explicit-package-bases --follow-imports=silent --python-version 3.11 --cache-dir=/dev/null "${root}/scripts")
-cairn_test(lint_python_client_types lint ${limit}
-    COMMAND mypy --strict --python-version 3.8 --cache-dir=/dev/null "${root}/clients/python/cairn")
-cairn_test(lint_example_types lint ${limit}
-    COMMAND env MYPYPATH=docs/clients mypy --strict --cache-dir=/dev/null docs/clients/verify.py
-            docs/clients/against_redis.py)
+
+# cairn_mypy_test(NAME MYPYPATH ARGUMENTS...): all checkouts share mypy's cache.
+function(cairn_mypy_test name path)
+    set(cache /dev/null)
+    if(CAIRN_CACHE)
+        set(cache "${CAIRN_CACHE}/lint/${name}")
+    endif()
+    cairn_test(${name} lint ${limit} COMMAND env MYPYPATH=${path} mypy --strict "--cache-dir=${cache}" ${ARGN})
+endfunction()
+cairn_mypy_test(lint_chaos_types chaos/rig:tests:clients/python --explicit-package-bases --python-version 3.11
+    chaos/rig chaos/rig/cairn-chaos tests/harness)
+cairn_mypy_test(lint_scripts_types scripts:chaos/rig:tests:clients/python --explicit-package-bases
+    --follow-imports=silent --python-version 3.11 scripts)
+cairn_mypy_test(lint_python_client_types clients/python --python-version 3.8 clients/python/cairn)
+cairn_mypy_test(lint_example_types docs/clients docs/clients/verify.py docs/clients/against_redis.py
+    tests/integration/clients/play.py tests/integration/clients/team.py)
+
 cairn_test(lint_checks lint ${limit} COMMAND "${here}/test_checks" "${CMAKE_C_COMPILER}" "${CMAKE_NM}" "${CMAKE_AR}")
 
 # The static analyzer takes most of clang-tidy's time, so lint_tidy runs it on changed files only.

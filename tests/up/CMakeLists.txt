@@ -14,5 +14,7 @@ cairn_test(unit_install unit 60
     COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_install" "${PROJECT_SOURCE_DIR}/scripts/install.sh")
 cairn_test(unit_tally unit 60 COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_tally" "${PROJECT_SOURCE_DIR}/scripts")
 cairn_test(unit_dev_scripts unit 60 COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_scripts" "${PROJECT_SOURCE_DIR}")
+cairn_test(unit_build_units unit 60
+    COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_units" "${PROJECT_SOURCE_DIR}" "${CMAKE_C_COMPILER}")
 cairn_test(style_gate style 60
     COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_gate" "${PROJECT_SOURCE_DIR}/scripts" "${PROJECT_BINARY_DIR}")
