@@ -183,6 +183,12 @@ add_subdirectory(unit)
 add_subdirectory(integration)
 add_subdirectory(fuzz)
 
+# Tests link single files of these libraries, and replace others or leave them out. style_calls reads single files too.
+foreach(library IN ITEMS cairn_node cairn_process cairn_replay)
+    get_target_property(sources ${library} SOURCES)
+    set_source_files_properties(${sources} TARGET_DIRECTORY ${library} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+endforeach()
+
 # These test scripts, pages and packages, or measure memory: a sanitizer adds nothing, or is in the way.
 if(NOT CAIRN_SANITIZE)
     foreach(folder IN ITEMS bench browser chaos clients harness kubernetes package style up)

@@ -25,7 +25,7 @@ static int setup(void **state)
     static struct test test;
     rng_init(&test.rng, 1);
     process_init(&test.process);
-    players_init(&test.players, &test.rng);
+    process_players_init(&test.players, &test.rng);
     link_init(&test.link);
     *state = &test;
     return 0;
@@ -35,7 +35,7 @@ static int teardown(void **state)
 {
     struct test *test = *state;
     link_fini(&test->link);
-    players_fini(&test->players);
+    process_players_fini(&test->players);
     process_fini(&test->process);
     return 0;
 }

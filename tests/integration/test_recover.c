@@ -318,13 +318,13 @@ TEST(two_survivors_of_five_nodes_are_recovered_as_a_new_cluster)
     load_put_hunt(&five.list[0]);
 
     /* These players' claims are all acknowledged before the failure. */
-    players_init(before, &five.rng);
+    process_players_init(before, &five.rng);
     load_init(load, before);
     load_run_at(load, five.all, NODES, 1000);
     load_finish_at(load, five.all, NODES);
     load_fini(load);
     /* These players claim while the nodes die. */
-    players_init(during, &five.rng);
+    process_players_init(during, &five.rng);
     load_init(load, during);
     load_run_at(load, five.all, NODES, 2000);
     const uint64_t killed_ms = lose_three();
@@ -350,8 +350,8 @@ TEST(two_survivors_of_five_nodes_are_recovered_as_a_new_cluster)
     load_run_at(load, &five.all[LOST], 2, 1000);
     load_finish_at(load, &five.all[LOST], 2);
     load_fini(load);
-    players_fini(before);
-    players_fini(during);
+    process_players_fini(before);
+    process_players_fini(during);
     free(load);
     free(before);
 }

@@ -45,7 +45,7 @@ static int setup(void **state)
     static struct test test;
     rng_init(&test.rng, process_seed());
     process_init(&test.process);
-    players_init(&test.players, &test.rng);
+    process_players_init(&test.players, &test.rng);
     load_init(&test.load, &test.players);
     *state = &test;
     return 0;
@@ -55,7 +55,7 @@ static int teardown(void **state)
 {
     struct test *test = *state;
     load_fini(&test->load);
-    players_fini(&test->players);
+    process_players_fini(&test->players);
     test->second.folder[0] = '\0'; /* not its own */
     process_fini(&test->second);
     process_fini(&test->process);

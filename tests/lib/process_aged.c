@@ -88,8 +88,8 @@ void aged_reset(struct fleet *fleet)
         process->program = fleet->program;
     }
     load_fini(&fleet->load);
-    players_fini(&fleet->players);
-    players_init(&fleet->players, &fleet->rng);
+    process_players_fini(&fleet->players);
+    process_players_init(&fleet->players, &fleet->rng);
     load_init(&fleet->load, &fleet->players);
     fleet->under_load = false;
     fleet_launch_all(fleet);

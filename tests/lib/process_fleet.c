@@ -32,7 +32,7 @@ int fleet_setup(void **state)
     (void)snprintf(fleet->host, sizeof fleet->host, "tcp://127.%u.%u.%u", low >> 16,
                    low >> 8 & 0xff, low & 0xff);
     rng_init(&fleet->rng, process_seed());
-    players_init(&fleet->players, &fleet->rng);
+    process_players_init(&fleet->players, &fleet->rng);
     load_init(&fleet->load, &fleet->players);
     *state = fleet;
     return 0;
@@ -42,7 +42,7 @@ int fleet_teardown(void **state)
 {
     struct fleet *fleet = *state;
     load_fini(&fleet->load);
-    players_fini(&fleet->players);
+    process_players_fini(&fleet->players);
     for (uint32_t i = 0; i < fleet->count; i++)
         process_fini(&fleet->list[i]);
     free(fleet);

@@ -52,7 +52,7 @@ char *field_yaml(void)
 
 /* --- Players ---------------------------------------------------------------------------------- */
 
-void players_init(struct players *players, struct rng *rng)
+void process_players_init(struct players *players, struct rng *rng)
 {
     *players = (struct players){.rng = rng};
     for (uint32_t i = 0; i < FIELD_PLAYERS; i++) {
@@ -66,7 +66,7 @@ void players_init(struct players *players, struct rng *rng)
     }
 }
 
-void players_fini(struct players *players)
+void process_players_fini(struct players *players)
 {
     for (uint32_t i = 0; i < FIELD_PLAYERS; i++)
         free(players->list[i].claims);

@@ -57,8 +57,8 @@ struct players {
     uint64_t last_epoch;
 };
 
-void players_init(struct players *players, struct rng *rng);
-void players_fini(struct players *players);
+void process_players_init(struct players *players, struct rng *rng);
+void process_players_fini(struct players *players);
 
 /* The hunt as YAML; the caller frees it. */
 char *field_yaml(void);

@@ -10,14 +10,14 @@ void single_init(struct single *single)
 {
     rng_init(&single->rng, process_seed());
     process_init(&single->process);
-    players_init(&single->players, &single->rng);
+    process_players_init(&single->players, &single->rng);
     load_init(&single->load, &single->players);
 }
 
 void single_fini(struct single *single)
 {
     load_fini(&single->load);
-    players_fini(&single->players);
+    process_players_fini(&single->players);
     process_fini(&single->process);
 }
 

@@ -11,7 +11,7 @@ int trio_setup(void **state)
     static struct trio trio;
     rng_init(&trio.rng, process_seed());
     nodes_init(&trio.nodes);
-    players_init(&trio.players, &trio.rng);
+    process_players_init(&trio.players, &trio.rng);
     load_init(&trio.load, &trio.players);
     *state = &trio;
     return 0;
@@ -21,7 +21,7 @@ int trio_teardown(void **state)
 {
     struct trio *trio = *state;
     load_fini(&trio->load);
-    players_fini(&trio->players);
+    process_players_fini(&trio->players);
     nodes_fini(&trio->nodes);
     return 0;
 }

@@ -58,9 +58,6 @@ cairn_test(style_symbols_proto style 60
     COMMAND "${here}/symbols" "${CMAKE_NM}" "$<TARGET_FILE:cairn_proto>" NEEDS cairn_proto)
 cairn_test(style_installed_manual style 60
     COMMAND "${here}/installed_manual" "${root}" "${CMAKE_COMMAND}" "${PROJECT_BINARY_DIR}")
-get_target_property(routes cairn_node SOURCES)
-list(FILTER routes INCLUDE REGEX "/node/routes/")
-set_source_files_properties(${routes} TARGET_DIRECTORY cairn_node PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 cairn_test(style_calls style 60
     COMMAND "${here}/calls" "${CMAKE_NM}" "$<TARGET_OBJECTS:cairn_node>" NEEDS cairn_node)
 cairn_python_test(style_cairnctl_reference style 60 style/reference_cairnctl.py "${root}" NEEDS cairnctl)
