@@ -123,7 +123,7 @@ class LateClaims(unittest.TestCase):
 class Pauses(unittest.TestCase):
     def test_a_freeze_moves_only_if_it_had_not_begun(self) -> None:
         hunt = replace(HUNT, frozen_us=1000)
-        self.assertEqual([extended(hunt, since_us, 50, 12).frozen_us for since_us in (999, 1000)], [1050, 1000])
+        self.assertEqual([extended(hunt, since_us, 50).frozen_us for since_us in (999, 1000)], [1050, 1000])
 
 
 if __name__ == "__main__":
