@@ -104,6 +104,7 @@ export const tests = {
     await stationOf(page, "Start").getByText("Time limit: 1:00:00.").waitFor();
     await check(stage, page, "timer-start");
     await scanFinish(page, "HOME");
+    await confirmFinish(page);
     await said(page, "This is the finish. Go to the start first.");
     await scanStart(page, "GO");
     await stopwatch(page)

@@ -233,9 +233,8 @@ export function FinishQuestion({ draft }) {
     goHome(true);
     sayBriefly(text, good);
   };
-  // Before the start there is nothing to lose, unless the claim has to wait: a team-mate may start meanwhile.
-  const isHarmless = left === 0 || (awaitsStart() && game.online && game.outbox?.waiting().length === 0);
-  const skipsQuestion = !isDecided.current && game.page && isHarmless && Date.now() < made_ms + SCAN_MS;
+  // It asks before the start too: a team-mate may have started, or may do so before the claim gets through.
+  const skipsQuestion = !isDecided.current && game.page && left === 0 && Date.now() < made_ms + SCAN_MS;
   const isLoading = !isDecided.current && !game.page && game.online;
   useLayoutEffect(() => {
     if (isDecided.current || isLoading) return;
