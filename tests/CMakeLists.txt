@@ -30,7 +30,7 @@ else()
         soak "integration_(bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)"
         soak "integration_(bad_clients|cluster_rpc|contract|events_live|overload|proof|public_hunt)_threads"
         soak "integration_(shedding.*_threads|stop_threads|cluster_aged|up_rivals)"
-        soak "chaos_(hunt_file|watch)|integration_tools_load|sim_mutations"
+        soak "chaos_(hunt_file|watch)|integration_tools_load|sim_(mutations|rare_cases)"
         # The seeds of sim/seeds.txt, whose bugs also have scripted tests.
         soak "sim__.*"
         fast "integration_browser_(finale|import|play|rally|riddles)"

@@ -92,7 +92,7 @@ cairn_sim_tests(cluster/step/replicas zones LINKS cairn_node)
 cairn_sim_tests(cluster/step/snapshots backup purge snapshot_send snapshots)
 cairn_sim_tests(cluster/recovery recover recover_hunts recover_random recover_stale)
 cairn_sim_tests(cluster/replay what_if)
-cairn_sim_tests(world mutations world)
+cairn_sim_tests(world mutations rare_cases world)
 cairn_sim_tests(lib generate)
 
 cairn_sim_tests(planted planted)
