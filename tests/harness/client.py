@@ -6,7 +6,8 @@ import json
 import re
 import socket
 from collections.abc import Callable, Iterable
-from typing import Any
+from email.message import Message
+from typing import Any, BinaryIO
 
 from host.waiting import WAIT_S, wait_until
 
@@ -33,8 +34,8 @@ class Endpoint:
 
 
 class Answer:
-    def __init__(self, response: http.client.HTTPResponse, body: bytes) -> None:
-        self.status, self.headers, self.body = response.status, response.msg, body
+    def __init__(self, status: int, headers: Message, body: bytes) -> None:
+        self.status, self.headers, self.body = status, headers, body
         self.value: Any = None  # the decoded body, once somebody has decoded it
 
     def header(self, name: str) -> str | None:
@@ -43,10 +44,45 @@ class Answer:
         return ", ".join(values) if values else None
 
 
+def _read_line(stream: BinaryIO) -> str:
+    line = stream.readline()
+    if not line.endswith(b"\r\n"):
+        raise http.client.RemoteDisconnected(f"the response ends with {line!r}")
+    return line[:-2].decode("latin-1")
+
+
+def _read_exactly(stream: BinaryIO, count: int) -> bytes:
+    data = stream.read(count)
+    if len(data) < count:
+        raise http.client.IncompleteRead(data, count - len(data))
+    return data
+
+
+def _read_body(stream: BinaryIO, headers: Message) -> bytes:
+    if headers["Transfer-Encoding"] == "chunked":
+        chunks = []
+        while count := int(_read_line(stream), 16):
+            chunks.append(_read_exactly(stream, count + 2)[:-2])
+        _read_line(stream)
+        return b"".join(chunks)
+    length = headers["Content-Length"]
+    return stream.read() if length is None else _read_exactly(stream, int(length))
+
+
 def receive(connection: socket.socket, method: str) -> Answer:
-    response = http.client.HTTPResponse(connection, method=method)
-    response.begin()
-    return Answer(response, response.read())
+    """Reads the final response. http.client parses a head as a mail, which costs more than the node's answer."""
+    with connection.makefile("rb") as stream:
+        status = 100
+        while status == 100:
+            line = _read_line(stream)
+            if not (found := re.match(r"HTTP/1\.[01] (\d{3}) ", line)):
+                raise http.client.BadStatusLine(line)
+            status, headers = int(found[1]), Message()
+            while line := _read_line(stream):
+                name, value = line.split(":", 1)
+                headers[name] = value.lstrip()
+        has_body = method != "HEAD" and status not in (204, 304)
+        return Answer(status, headers, _read_body(stream, headers) if has_body else b"")
 
 
 def head_of(method: str, target: str, headers: Headers) -> bytes:

@@ -1,13 +1,14 @@
-"""The runner's selection, fixtures and exit codes, on a sample script; and reserved ports."""
+"""The runner's selection, fixtures and exit codes, on a sample script; reserved ports; and the HTTP client."""
 
 import errno
+import http.client
 import os
 import socket
 import subprocess
 import sys
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 
-from harness import reserve_port
+from harness import Answer, receive, reserve_port
 from harness.cases import SKIPPED, main
 
 SAMPLE = """
@@ -78,6 +79,26 @@ def test_a_reserved_port_stays_bound_and_can_be_listened_on(stack: ExitStack) ->
         assert error.errno == errno.EADDRINUSE
     else:
         raise AssertionError("the port was released")
+
+
+def received(data: bytes, method: str = "GET") -> Answer:
+    client, server = socket.socketpair()
+    with client, server:
+        server.sendall(data)
+        server.shutdown(socket.SHUT_WR)
+        return receive(client, method)
+
+
+def test_a_response_is_read_in_each_framing_and_only_whole() -> None:
+    sized = b"HTTP/1.1 200 OK\r\nVary: a\r\nvary: b\r\nContent-Length: 3\r\n\r\nabc"
+    chunked = b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\na\r\n2\r\nbc\r\n0\r\n\r\n"
+    for data in (sized + b"more", chunked, b"HTTP/1.1 100 Continue\r\n\r\n" + sized, b"HTTP/1.0 200 OK\r\n\r\nabc"):
+        assert (received(data).status, received(data).body) == (200, b"abc"), data
+    assert (received(sized, "HEAD").body, received(sized).header("VARY")) == (b"", "a, b")
+    for cut in (data[:length] for data in (sized, chunked) for length in range(len(data))):
+        with suppress(http.client.HTTPException):
+            received(cut)
+            raise AssertionError(f"{cut!r} was taken for a response")
 
 
 if __name__ == "__main__":

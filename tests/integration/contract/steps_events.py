@@ -76,7 +76,7 @@ def streams_tell_the_same(contract):
             connection.sendall(head_of("GET", target, [stream, *last]))
             response = http.client.HTTPResponse(connection, method="GET")
             response.begin()
-            answer = Answer(response, beginning_of(response, b"\nid: "))
+            answer = Answer(response.status, response.msg, beginning_of(response, b"\nid: "))
         contract.description.check("GET", target, answer)
         lines = answer.body.decode().splitlines()
         told += [event for event in (json.loads(line[6:]) for line in lines if line.startswith("data: "))
