@@ -44,7 +44,7 @@ def typescript(copy, folder):
     """Returns the command for a program of that tree."""
     require("tsc", "node")
     subprocess.run(["tsc", "--strict", "--noUnusedLocals", "--target", "es2022", "--lib", "es2022,dom", "--typeRoots",
-                    folder, "--module", "commonjs", "--rootDir", "/", "--outDir", folder,
+                    folder, "--module", "commonjs", "--rootDir", "/", "--outDir", folder, "--skipDefaultLibCheck",
                     *(copy / PROGRAMS / name for name in ("play.ts", "team.ts"))],
                    check=True)
     return lambda root, name: ["node", f"{folder}{root / PROGRAMS / name}.js"]

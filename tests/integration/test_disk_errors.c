@@ -322,6 +322,10 @@ TEST(a_torn_log_tail_is_durably_truncated_before_the_store_opens)
 
 /* --- A node ----------------------------------------------------------------------------------- */
 
+/* With -D, the traced process stays our child. The filter stops it only at calls that may fail. */
+#define STRACE_NODE                                                                                \
+    "strace", "-D", "-f", "-o", "/dev/null", "--seccomp-bpf", "--trace=fdatasync,renameat,renameat2"
+
 static const char *const frequent_snapshots[] = {"--set=disk.snapshot_bytes=4096", NULL};
 
 /* Runs the node under load with a failing call, until it exits. The call may come before the node
@@ -330,8 +334,7 @@ static void run_until_it_stops(struct single *test, const char *inject, const ch
 {
     char injection[96];
     (void)snprintf(injection, sizeof injection, "inject=%s", inject);
-    /* With -D, the traced process stays our child. */
-    const char *const strace[] = {"strace", "-D", "-f", "-o", "/dev/null", "-e", injection, NULL};
+    const char *const strace[] = {STRACE_NODE, "-e", injection, NULL};
     const uint32_t said_before = process_count_said(&test->process, says);
     test->process.before = strace;
     process_launch(&test->process, frequent_snapshots);
@@ -423,14 +426,8 @@ TEST_WITH(a_snapshot_that_cannot_be_stored_stops_the_node_and_loses_nothing, sin
 TEST_WITH(a_snapshot_on_a_full_disk_is_retried, single_setup, single_teardown)
 {
     struct single *test = *state;
-    const char *const strace[] = {"strace",
-                                  "-D",
-                                  "-f",
-                                  "-o",
-                                  "/dev/null",
-                                  "-e",
-                                  "inject=renameat,renameat2:error=ENOSPC:when=1",
-                                  NULL};
+    const char *const strace[] = {STRACE_NODE, "-e",
+                                  "inject=renameat,renameat2:error=ENOSPC:when=1", NULL};
     const uint64_t start_ms = process_now_ms();
     test->process.before = strace;
     process_launch(&test->process, frequent_snapshots);

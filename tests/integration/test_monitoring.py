@@ -95,7 +95,7 @@ def test_promtool_accepts_the_alerts_and_every_query(page: str, folder: str) -> 
     dashboard_test = os.path.join(folder, "dashboard.yaml")
     write_queries_test(dashboard_test, page)
     for command in (["check", "config", PROMETHEUS], ["test", "rules", *ALERTS_TESTS, dashboard_test]):
-        subprocess.run([promtool, *command], check=True)
+        subprocess.run([promtool, *command], check=True, env={**os.environ, "GOGC": "800"})  # collect less often
 
 
 if __name__ == "__main__":

@@ -86,7 +86,8 @@ class Postgres(Server):
         self.stop(signal.SIGQUIT)  # SIGKILL would leave its shared memory behind
 
     def ask(self, question: str, url: Optional[str] = None) -> str:
-        done = subprocess.run(["psql", "-XAtq", url or self.url, "-c", question],
+        """The psql on the PATH is a Perl script, whose start costs more than most queries."""
+        done = subprocess.run([self.bin + "/psql", "-XAtq", url or self.url, "-c", question],
                               env=dict(os.environ, PGPASSWORD=PASSWORD, PGCLIENTENCODING="UTF8"),
                               capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stderr
