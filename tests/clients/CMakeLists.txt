@@ -5,7 +5,9 @@ endforeach()
 foreach(variant IN ITEMS browser asyncio)
     cairn_python_test(integration_clients_${variant} integration 240 clients/test_conformance.py ${variant} --transport
         NEEDS cairnd)
-    cairn_python_test(integration_clients_${variant}_long integration 240 clients/test_conformance.py ${variant}
+endforeach()
+foreach(variant IN ITEMS node browser sync asyncio)
+    cairn_python_test(integration_clients_${variant}_long integration 240 clients/test_conformance.py ${variant} --long
         NEEDS cairnd)
 endforeach()
 cairn_python_test(unit_clients_versions unit 20 clients/test_versions.py)
@@ -14,7 +16,7 @@ cairn_python_test(integration_clients_python_package integration 120 clients/pyt
 cairn_python_test(integration_clients_python_runtime integration 120 clients/python/test_runtime.py NEEDS cairnd)
 
 # ./dev soak clients runs these, and installs the .NET SDK and workerd for them.
-cairn_python_test(dotnet_conformance dotnet 300 clients/test_conformance.py dotnet NEEDS cairnd)
+cairn_python_test(dotnet_conformance dotnet 300 clients/test_conformance.py dotnet --long NEEDS cairnd)
 cairn_python_test(dotnet_library dotnet 300 clients/csharp/test_library.py)
 cairn_python_test(dotnet_earlier_programs dotnet 600 clients/test_earlier_programs.py node sync asyncio dotnet
     NEEDS cairnd)

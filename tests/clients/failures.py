@@ -9,7 +9,7 @@ from urllib.parse import unquote
 from bench.node import make_certificate
 from clients.driver import value_of
 from clients.fixtures import IN_BROWSER, expect, problem
-from clients.hunts import BACKEND, GATE, PILE_SIZE, Player, link, new_players, page_of, publish
+from clients.hunts import BACKEND, GATE, PILE_SIZE, Player, administer, link, new_players, page_of, publish
 from clients.operations import attempts, upload_of
 from clients.proxy import Proxy, Response, html_response, json_response
 from harness import WAIT_S, Node, metric, reserve_port, wait_until
@@ -297,8 +297,13 @@ def follow_events(client, started, players):
         started = client.start("events", hunt="outage", cursor=read["next_cursor"], count=len(missing))
 
 
-def test_a_killed_node_loses_no_claim_and_no_event(driver, nodes):
+def test_a_killed_node_loses_no_claim_and_no_event(driver, cluster):
     """It comes last, because the node stays down."""
+    for _ in range(2):
+        cluster.add()
+    nodes = cluster.wait_replicated()
+    wait_until("a cluster that survives a failure", lambda: all(
+        administer(node, "GET", "/v1/cluster")["health"]["survives"] == 1 for node in nodes))
     publish(nodes, {"outage": {"hunt": "outage", "plane": "flat", "treasures": [GATE]}})
     victim, survivor = nodes[0], nodes[1]
     client, reader = (driver.client([node.url for node in nodes], BACKEND) for _ in range(2))

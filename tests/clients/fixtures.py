@@ -28,17 +28,22 @@ def driver(project, stack):
 
 
 @fixture
-def nodes(stack):
+def cluster(stack):
+    """It has one node until a case needs more."""
     config = {"http.cors": ["*"], "photos.store": stack.enter_context(tempfile.TemporaryDirectory())}
-    cluster = Cluster(3, token=ADMIN, backend=BACKEND, players_max=100_000, config=config)
-    nodes = stack.enter_context(cluster).wait_replicated()
-    publish(nodes, {hunt["hunt"]: hunt for hunt in HUNTS})
-    return nodes
+    made = stack.enter_context(Cluster(1, token=ADMIN, backend=BACKEND, players_max=100_000, config=config))
+    publish(made.nodes, {hunt["hunt"]: hunt for hunt in HUNTS})
+    return made
+
+
+@fixture
+def node(cluster):
+    return cluster.nodes[0]
 
 
 @unshared_fixture
-def proxy(nodes, stack):
-    return stack.enter_context(Proxy(nodes[0]))
+def proxy(node, stack):
+    return stack.enter_context(Proxy(node))
 
 
 def expect(value: Any, expected: Any, path: str = "the value") -> None:

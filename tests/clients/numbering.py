@@ -10,7 +10,7 @@ from clients.fixtures import IN_BROWSER, VARIANT, expect
 from clients.hunts import BACKEND, GATE, Player, administer, link, new_players, now_ms, page_of
 from clients.proxy import html_response, json_response
 from harness import WAIT_S, wait_until
-from harness.cases import fixture, only_if
+from harness.cases import ARGUMENTS, fixture, only_if
 
 WINDOW, STEP_MAX, SEQ_MAX = 16, 64, 2**32 - 1
 SEQ_FREE_MAX = SEQ_MAX - 2**20
@@ -207,7 +207,8 @@ def serve(processes, proxy, players, find):
 
 
 def test_four_processes_lose_no_find_and_count_none_twice(processes, proxy):
-    wrong = serve(processes, proxy, new_players(50), lambda client, *claim: start(client, "pile", *claim))
+    players = new_players(50 if "--long" in ARGUMENTS else 16)
+    wrong = serve(processes, proxy, players, lambda client, *claim: start(client, "pile", *claim))
     assert not wrong, wrong
     assert outcomes_seen(proxy)["stale"] and any(not one.response for one in proxy.exchanges), outcomes_seen(proxy)
 

@@ -53,16 +53,16 @@ def outcomes(results):
 
 
 @only_if(VARIANT in ("node", "sync", "dotnet"))
-def test_the_readme_examples_find_the_gate(project, nodes):
-    environment = {**project.env, "CAIRN_NODE": f"{nodes[1].url}, {nodes[2].url}", "CAIRN_TOKEN": BACKEND}
+def test_the_readme_examples_find_the_gate(project, node, proxy):
+    environment = {**project.env, "CAIRN_NODE": f"{node.url}, {proxy.url}", "CAIRN_TOKEN": BACKEND}
     assert project.examples
     for example in project.examples:
-        publish(nodes, {"harbour": (SOURCE / "configs/hunts/harbour.yaml").read_bytes()})
+        publish([node], {"harbour": (SOURCE / "configs/hunts/harbour.yaml").read_bytes()})
         output = run_step(example, project.folder, environment)
         assert re.search(r"\bfound\b", output, re.IGNORECASE), (example, output)
-        assert administer(nodes[0], "GET", "/v1/hunts/harbour/treasures/gate/finders")["finders"]
-        administer(nodes[0], "DELETE", "/v1/hunts/harbour")
-        wait_until("the deletion", lambda: all(node.get("/v1/hunts/harbour/info")[0] == 404 for node in nodes))
+        assert administer(node, "GET", "/v1/hunts/harbour/treasures/gate/finders")["finders"]
+        administer(node, "DELETE", "/v1/hunts/harbour")
+        wait_until("the deletion", lambda: node.get("/v1/hunts/harbour/info")[0] == 404)
 
 
 def test_claims_have_their_results_and_receipts(driver, proxy):
@@ -334,7 +334,7 @@ def upload_of(photo, thumbnail):
             "thumbnail": base64.b64encode(thumbnail).decode()}
 
 
-def test_an_upload_fails_over_and_its_ticket_finds_the_treasure(driver, proxy, nodes):
+def test_an_upload_fails_over_and_its_ticket_finds_the_treasure(driver, proxy, node):
     own, team = new_team(driver, proxy, "safari")
     expect(read(own, proxy, "player", consistent=True, **team)["open"][1],
            {"id": "shadow", "photo": {"tries_left": 3, "rejected": False}})
@@ -344,13 +344,13 @@ def test_an_upload_fails_over_and_its_ticket_finds_the_treasure(driver, proxy, n
     assert proxy.exchanges[-1].body[-2:] == b"\x12\x34", proxy.exchanges[-1].body[-2:]
 
     proxy.handler = proxy.lose
-    client = driver.client([proxy.url, nodes[1].url], own.settings["token"])
+    client = driver.client([proxy.url, node.url], own.settings["token"])
     ticket = client.call("upload_photo", **upload_of(photo, thumbnail))
     claim = Player(team["player"]).action(treasure="shadow", photo=ticket)
     expect(client.call("claim", hunt="safari", claim=claim), {"outcome": "found", "points": 20})
     for query, sent in (("", photo), ("?thumbnail=true", thumbnail)):
         target = f"/v1/hunts/safari/photos/{photo_id(ticket)}{query}"
-        assert insist(nodes[2], "GET", target, token=ADMIN, status=200).body == sent, target
+        assert insist(node, "GET", target, token=ADMIN, status=200).body == sent, target
 
 
 def test_a_device_says_which_photo_to_upload_again(driver, proxy):

@@ -1,8 +1,9 @@
-"""The conformance suite: one variant of a client, installed from its built package, against three real nodes.
+"""The conformance suite: one variant of a client, installed from its built package, against real nodes.
 
-    test_conformance.py node|browser|sync|asyncio|dotnet [--transport]
+    test_conformance.py node|browser|sync|asyncio|dotnet [--transport | --long]
 
 --transport omits the cases of numbering and batching. It is for a variant that shares that code with another.
+--long has more players in the case with random faults.
 """
 
 from clients import batching, failures, numbering, operations

@@ -2,8 +2,8 @@
 
     test_upgrade_clients.py PREVIOUS [--long]    PREVIOUS: where tests/earlier/build has built its tools
 
-The gate runs the suite's operations, which cover what the clients send and read. --long runs the whole suite, the
-release's tests of its cairnctl, and its cairn-relay.
+The gate runs the suite's operations in Node.js, which cover what the clients send and read. --long runs the whole
+suite, also in Python, the release's tests of its cairnctl, and its cairn-relay.
 """
 
 import os
@@ -48,7 +48,7 @@ def run_python(release, tree, *arguments):
 
 def test_the_packaged_clients_work(release):
     suite = ["tests/clients/test_conformance.py"] if LONG else ["-c", OPERATIONS]
-    for variant in ("node", "sync"):
+    for variant in ("node", "sync") if LONG else ("node",):
         run_python(release, release, *suite, variant)
 
 
