@@ -3,33 +3,35 @@
     test_stored_data.py [--long]
 
 Each folder of tests/stored with a data.tar.xz has one, and the answers that its own release gave about it. It must
-migrate without an operator and give the same answers, also after another restart: members may have been added, but
-none may be gone or differ. Then people play on in it.
+migrate without an operator and give the same answers: members may have been added, but none may be gone or differ.
+Then people play on in it. Those of RESTARTED are compared again after a restart.
 
---long also raises every sample to the newest level, and plays every hunt in the samples of several nodes, where an
-election could fail a claim. test_backup.py plays them in their backups.
+--long restarts every sample, raises it to the newest level, and plays every hunt in the samples of several nodes, where
+an election could fail a claim. test_backup.py plays them in their backups.
 """
 
 import re
 import threading
 import time
+from contextlib import ExitStack
 from pathlib import Path
 
-from harness import insist, run
+from harness import insist, run, wait_until
 from harness.cases import ARGUMENTS, main
 from harness.fake_time import FakeTime
 from integration.prizes import Prize
 from integration.upgrades import every_range_judges, resume_and_extend
-from stored import park
+from stored import club, park
 from stored.answers import STORED, compare, differences, play_on
-from stored.directory import player, stored_cluster
-from stored.make import PRIZES, put
+from stored.directory import ask, player, stored_cluster
+from stored.make import PRIZES, order, put
 from stored.make_killed import ERASED, EXHAUSTED, HUNT, SEQ_MAX
 from stored.samples import (KILLED, LATE, SAMPLES, SERVED_LEVEL, expected_answers, recorded_answers, unpacked,
                             wait_for_level)
 
 LONG = "--long" in ARGUMENTS
 LATEST = "fourteenth_level"
+RESTARTED = ("first_level_killed", "eleventh_level", LATEST)
 VERSION = run("cairnd", "--version", code=0).stdout
 NEWEST_LEVEL = int(re.search(r"level (\d+)", VERSION)[1])
 
@@ -51,6 +53,25 @@ def a_hunt_keeps_its_instance(node):
     before = instance()
     put(node, "prizes", PRIZES.replace("supply: 5", "supply: 7"))
     assert instance() == before
+
+
+def old_tokens_outlive_a_new_version(node, answers):
+    """Unlike those from level 12 on, they do not cover the hunt's instance."""
+    put(node, "club", (club.CLUB % "club").replace("points: 30", "points: 31"))
+    statuses = {question: status for question, (status, _) in answers.items()
+                if question.startswith("/v1/hunts/club/") and " as p1." in question}
+    assert set(statuses.values()) == {200, 401}, statuses
+    assert {question: ask(node, question)[0] for question in statuses} == statuses
+
+
+def a_cancelled_hunt_is_deleted(node):
+    """It is in no list, but takes one of the cluster's places."""
+    def places():
+        return park.succeed(node, "GET", "/v1/usage")["limits"]["hunts"]["used"]
+
+    before = places()
+    order(node, "DELETE", "new")
+    wait_until("a free place", lambda: places() == before - 1)
 
 
 def a_higher_supply_counts_earlier_winners(nodes):
@@ -83,27 +104,37 @@ def what_was_half_done_is_finished(nodes, answers):
         assert list(starts.values()) == ["elm"] and ERASED not in starts, starts
 
 
+def people_play_on(sample, nodes, answers):
+    node = nodes[-1]
+    for seq, outcome in ((20, "found"), (21, "already")):
+        assert claim(node, "land", player(2), seq, lat=43.6942, lon=7.2712)["outcome"] == outcome
+    if sample == "fifth_level_killed":  # the others upload it again as it is
+        a_cancelled_hunt_is_deleted(node)
+    if sample in KILLED:
+        what_was_half_done_is_finished(nodes, answers)
+    elif LONG or len(nodes) == 1:
+        play_on(node, answers)
+    if sample == "seventh_level":
+        a_hunt_keeps_its_instance(node)
+    if sample == "eleventh_level":
+        old_tokens_outlive_a_new_version(node, answers)
+    a_higher_supply_counts_earlier_winners(nodes)
+
+
 def migrates_and_plays_on(sample):
     answers = expected_answers(sample)
-    with running, unpacked(sample) as folder:
-        with stored_cluster(folder, arguments=LATE) as nodes:
-            wait_for_level(nodes, SERVED_LEVEL)
-            compare(nodes[0], answers, sample + " migrated,", retry=len(nodes) > 1)
-            if LONG or sample == LATEST:
-                park.succeed(nodes[0], "POST", "/v1/cluster/level/raise")
-                wait_for_level(nodes, NEWEST_LEVEL)
-        with stored_cluster(folder, arguments=LATE) as nodes:
-            node = nodes[-1]
-            compare(node, answers, sample + " restarted,", retry=len(nodes) > 1)
-            for seq, outcome in ((20, "found"), (21, "already")):
-                assert claim(node, "land", player(2), seq, lat=43.6942, lon=7.2712)["outcome"] == outcome
-            if sample in KILLED:
-                what_was_half_done_is_finished(nodes, answers)
-            elif LONG or len(nodes) == 1:
-                play_on(node, answers)
-            if sample == "seventh_level":
-                a_hunt_keeps_its_instance(node)
-            a_higher_supply_counts_earlier_winners(nodes)
+    with running, unpacked(sample) as folder, ExitStack() as started:
+        nodes = started.enter_context(stored_cluster(folder, arguments=LATE))
+        wait_for_level(nodes, SERVED_LEVEL)
+        compare(nodes[0], answers, sample + " migrated,", retry=len(nodes) > 1)
+        if LONG or sample == LATEST:
+            park.succeed(nodes[0], "POST", "/v1/cluster/level/raise")
+            wait_for_level(nodes, NEWEST_LEVEL)
+        if LONG or sample in RESTARTED:
+            started.close()
+            nodes = started.enter_context(stored_cluster(folder, arguments=LATE))
+            compare(nodes[-1], answers, sample + " restarted,", retry=len(nodes) > 1)
+        people_play_on(sample, nodes, answers)
 
 
 def test_photos_and_desk_links_are_kept_until_they_expire(stack):
