@@ -49,7 +49,8 @@ foreach(name IN ITEMS bad_clients engine_bench tls tool_limits tools_ctl tools_l
 endforeach()
 
 cairn_fewer_rounds(bad_clients CAIRN_ATTACK_RATE=200)
-cairn_fewer_rounds(cluster_kill CAIRN_KILLS=5)
+cairn_fewer_rounds(cluster_kill "CAIRN_KILLS=5;CAIRN_ROUNDS=2")
+cairn_fewer_rounds(cluster_parted CAIRN_CUTS=1)
 cairn_fewer_rounds(cluster_pause CAIRN_PAUSES=1)
 cairn_fewer_rounds(disk_errors CAIRN_FAILURES=2)
 cairn_fewer_rounds(kill CAIRN_KILLS=12)
@@ -95,7 +96,9 @@ endforeach()
 foreach(name IN ITEMS backup_command migration reload stored_data system_group)
     cairn_script_test(${name} --long AS long TIMEOUT_S 900)
 endforeach()
+cairn_script_test(backup --long AS long TIMEOUT_S 900 NEEDS ${all_programs})
 cairn_script_test(photo_store $<TARGET_FILE:unit_photo_store> NEEDS unit_photo_store)
+cairn_script_test(photo_store $<TARGET_FILE:unit_photo_store> --long AS long NEEDS unit_photo_store)
 cairn_script_test(purge TIMEOUT_S 400 NEEDS ${all_programs})
 
 # A sanitizer checks the tool; a whole cluster under one would only be slow.

@@ -19,14 +19,15 @@ def replay(*arguments):
     return json.loads(run("cairn-replay", "--json", *arguments, code=0).stdout)
 
 
-def check_restore(file, answers):
+def check_restore(file, answers, plays=True):
     """A cluster that is restored from the file gives the same answers."""
     with tempfile.TemporaryDirectory(prefix="cairn-restored-") as folder:
         node = stored_node(folder)
         assert "restored as cluster" in node.run_once("--restore", file)
         with node:
             compare(node, answers, "restored,", restored=True)
-            play_on(node, answers)
+            if plays:
+                play_on(node, answers)
             assert node.stop() == 0
 
 

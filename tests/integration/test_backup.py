@@ -2,6 +2,7 @@
 
 What a restored cluster tells of hunts, players, receipts, boards and awards must be what the old one
 told. Backups of earlier releases are in tests/stored, with what their clusters told (make.py).
+People play on in those of PLAYED, and with --long in all.
 """
 
 import contextlib
@@ -18,7 +19,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from harness import BIN, SOURCE, Cluster, Node, metric, run, send, wait_until
-from harness.cases import main
+from harness.cases import ARGUMENTS, fixture, main
 from harness.photos import join
 from integration.backups import back_up, check_restore
 from integration.crowd_hunt import RUSH, Crowd, assert_restores_to, awards_of, get, is_whole, scores_of
@@ -28,6 +29,8 @@ from stored.make import correct, play_all, put
 
 EPOCH_MS = 200
 JOIN_CODE = "SAFA-R7QX-M2PL"
+# test_stored_data.py plays on in the data directories up to level 11.
+PLAYED = ("eleventh_level", "twelfth_level", "thirteenth_level", "fourteenth_level")
 
 
 def last_backup(node):
@@ -39,14 +42,24 @@ def until_when(made, epoch_ms):
     return (int(made["epoch"]) + 1) * epoch_ms / 1000
 
 
-def test_a_cluster_of_one_is_restored():
+@fixture
+def played(folder):
+    """The data directory of a node that has stopped, and its answers."""
+    with stored_node(folder, epoch_ms=EPOCH_MS) as node:
+        play_all(node)
+        correct(node)
+        wait_for_boards(node)
+        answers = everything(node)
+        assert node.stop() == 0
+    return node.data, answers
+
+
+def test_a_cluster_of_one_is_restored(played):
+    data, answers = played
     with tempfile.TemporaryDirectory(prefix="cairn-backup-") as folder:
         file = folder + "/one.cairn"
+        shutil.copytree(data, folder + "/data")
         with stored_node(folder, epoch_ms=EPOCH_MS) as node:
-            play_all(node)
-            correct(node)
-            wait_for_boards(node)
-            answers = everything(node)
             assert last_backup(node) == 0
             made = back_up(node, file)
             code, _, complaint = run("cairnctl", "--node", "127.0.0.1:%d" % node.port, "backup", file)
@@ -106,7 +119,7 @@ def test_backups_of_earlier_releases_are_restored():
     assert files, "no backups of earlier releases"
     for file in files:
         with open(os.path.join(os.path.dirname(file), "answers.json"), encoding="utf-8") as answers:
-            check_restore(file, json.load(answers))
+            check_restore(file, json.load(answers), "--long" in ARGUMENTS or Path(file).parent.name in PLAYED)
 
 
 # --- Pipes and rotation --------------------------------------------------------------------------
@@ -118,13 +131,11 @@ def shell(folder, script, **variables):
     return done.returncode, (done.stdout + done.stderr).decode()
 
 
-def test_a_backup_is_made_and_restored_through_pipes():
+def test_a_backup_is_made_and_restored_through_pipes(played):
+    data, answers = played
     with tempfile.TemporaryDirectory(prefix="cairn-backup-") as folder:
+        shutil.copytree(data, folder + "/data")
         with stored_node(folder, epoch_ms=EPOCH_MS) as node:
-            play_all(node)
-            correct(node)
-            wait_for_boards(node)
-            answers = everything(node)
             code, output = shell(folder, "cairnctl backup - | tee copy | cairnctl backup --verify -",
                                  CAIRN_NODE="127.0.0.1:%d" % node.port)
             assert code == 0 and "standard input is intact" in output and last_backup(node) > 0, output

@@ -1,7 +1,8 @@
 /* Three nodes are killed at random under load with retries. Every node must show each acknowledged
  * claim exactly once.
  *
- * CAIRN_KILLS: the number of rounds, each of which kills one or two nodes. */
+ * CAIRN_KILLS: the number of rounds, each of which kills one or two nodes. CAIRN_ROUNDS: that
+ * of the other cases with kills. */
 #include <poll.h>
 #include <signal.h>
 #include <string.h>
@@ -102,7 +103,7 @@ TEST(a_supply_of_three_has_three_winners_though_a_node_is_killed)
     struct trio *trio = *state;
     struct gold gold;
     gold_begin(&gold, &trio->nodes);
-    for (uint32_t round = 0; round < GOLD_TREASURES; round++) {
+    for (uint32_t round = 0; round < environment_number("CAIRN_ROUNDS", GOLD_TREASURES); round++) {
         const uint32_t number = (uint32_t)rng_below(&trio->rng, CLUSTER_NODES);
         gold_want(&gold);
         (void)poll(NULL, 0, (int)rng_below(&trio->rng, WANTED_MAX_MS));
@@ -119,7 +120,7 @@ TEST(kill_9_of_all_nodes_at_once_loses_nothing)
 {
     struct trio *trio = *state;
     trio_begin(trio);
-    for (uint32_t round = 0; round < 3; round++) {
+    for (uint32_t round = 0; round < environment_number("CAIRN_ROUNDS", 3); round++) {
         trio_run_until_answered(trio, 4 * LOAD_CLIENTS);
         trio_run(trio, rng_below(&trio->rng, BEFORE_MAX_MS));
         for (uint32_t i = 0; i < CLUSTER_NODES; i++)

@@ -2,18 +2,21 @@
  * claims survive, the others are not applied, and no treasure is awarded twice.
  *
  * The first node runs in its own network namespace, whose link to the others is taken down. Clients
- * have sockets in both. Needs root and ip(8); skipped (77) without. */
+ * have sockets in both. Needs root and ip(8); skipped (77) without.
+ *
+ * CAIRN_CUTS: how often the link is cut. */
 #include <stdio.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "tests/lib/environment.h"
 #include "tests/lib/exit_code.h"
 #include "tests/lib/process_gold.h"
 #include "tests/lib/process_network.h"
 #include "tests/lib/process_trio.h"
 #include "tests/lib/test.h"
 
-#define ROUNDS 3
+#define ROUNDS environment_number("CAIRN_CUTS", 3)
 
 /* Longer than any election, and than the time that claims wait for a leader. */
 #define CUT_MS 4500

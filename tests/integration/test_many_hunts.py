@@ -14,7 +14,8 @@ from integration.saved_hunts import definition, open_saved, picture, publish, sa
 # Memory grows until each of the 64 hunt numbers has been used once.
 STAGES = (0, 75, 150, 225, 300) if "--long" in ARGUMENTS else (0, 66, 90)
 ORGANISERS = 4
-STATIONS, PICTURE_BYTES = 12, 150_000
+# Even the smaller pictures of 90 hunts exceed the cluster's room, and those of the last 24 the margin for memory.
+STATIONS, PICTURE_BYTES = 12 if "--long" in ARGUMENTS else 6, 150_000
 HUNTS_MAX, MIB = 64, 1 << 20
 FIRST = {"plane": "flat", "join": {"code": "OAKTREE7", "max": 10}, "treasures": [
     {"id": f"s{n}", "at": {"x": 100 * n, "y": 0}, "radius": 1, "points": 1} for n in range(STATIONS)]}

@@ -1,6 +1,6 @@
 """The photo store on real nodes, and its contract on a real S3 service.
 
-    test_photo_store.py CONTRACT_PROGRAM"""
+    test_photo_store.py CONTRACT_PROGRAM [--long]"""
 
 import os
 import shutil
@@ -83,8 +83,10 @@ def test_s3_keeps_the_contract_over_https(s3: SeaweedFS, https: tuple[int, str, 
 
 
 def test_s3_keeps_the_contract_with_the_bucket_in_the_host(s3: SeaweedFS) -> None:
-    """libcurl resolves every name below localhost to loopback."""
-    check_contract(s3, f"http://photos.localhost:{s3.port}", 1000)
+    """libcurl resolves every name below localhost to loopback. Without --long, only the cases run that together make
+    each kind of request."""
+    for number, only in enumerate([""] if "--long" in cases.ARGUMENTS else ["reads_back", "is_ordered"], 1):
+        check_contract(s3, f"http://photos.localhost:{s3.port}", 1000 * number, CAIRN_ONLY=only)
 
 
 def await_warning(node: Node, text: str) -> None:

@@ -25,6 +25,8 @@ N1, N2, N3, N4 = NODES[:4]
 LAN, OTHER_LAN = "192.168.100.100", "10.0.0.7"
 OSM = "https://tile.openstreetmap.org/{z}/{x}/{y}.png"
 ENVIRONMENT = {**os.environ, "CAIRN_BIN": BIN, "CAIRN_CLUSTER_EPOCH_MS": "300"}
+if not LONG:
+    ENVIRONMENT["CAIRN_CLUSTER_RANGES"] = "6"  # test_guide.py has the default
 
 
 @fixture
