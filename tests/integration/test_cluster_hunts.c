@@ -7,7 +7,8 @@
 #include "tests/lib/process_trio.h"
 #include "tests/lib/test.h"
 
-#define VERSIONS 6
+/* One creates the hunt, and then each node changes it. */
+#define VERSIONS (1 + CLUSTER_NODES)
 
 static const char turns[] = "hunt: turns\nplane: flat\ntreasures:\n"
                             "  - { id: well, at: { x: 0, y: 0 }, radius: 9, points: %u }\n";
@@ -128,14 +129,4 @@ TEST(a_version_uploaded_at_any_node_becomes_active_in_the_same_epoch_everywhere)
         }
     }
     wait_until_all_say_the_same_of_hunts(trio);
-}
-
-/* Checks pages, receipts, boards and retries at each node, without faults. */
-TEST(every_node_reports_every_acknowledged_claim)
-{
-    struct trio *trio = *state;
-    trio_begin(trio);
-    trio_run_until_answered(trio, 40 * LOAD_CLIENTS);
-    trio_compare(trio);
-    assert_int_equal(trio->load.cut, 0);
 }

@@ -17,6 +17,8 @@
 /* Time during which nothing must happen. */
 #define QUIET_MS 2000
 
+#define PAUSE_MS 400
+
 static void wait_until_said(struct trio *trio, const struct process *process, const char *part)
 {
     const uint64_t start = process_now_ms();
@@ -76,7 +78,16 @@ static const char *keys_setting(const struct trio *trio, const char *letters)
     return setting;
 }
 
-TEST_FIXTURE(trio_setup, trio_teardown);
+/* The load only shows that the cluster keeps serving, so it is light. */
+static int setup(void **state)
+{
+    const int result = trio_setup(state);
+    struct trio *trio = *state;
+    trio->load.pause_ms = PAUSE_MS;
+    return result;
+}
+
+TEST_FIXTURE(setup, trio_teardown);
 
 TEST(a_node_with_another_key_stays_out_and_disturbs_nobody)
 {
@@ -259,4 +270,5 @@ TEST(garbage_on_the_peer_ports_disturbs_nobody)
     for (uint32_t i = 0; i < CLUSTER_NODES; i++)
         assert_false(process_ended(&trio->nodes.list[i]));
     trio_compare(trio);
+    assert_int_equal(trio->load.cut, 0);
 }

@@ -231,6 +231,7 @@ static void note_awards(struct stage *stage)
         json_decref(awards);
         if (process_now_ms() - begun > PROCESS_WAIT_MS)
             fail_msg("%u are awarded, not %u", given, (unsigned)WINNERS);
+        process_pause();
     }
     (void)snprintf(target, sizeof target, "/v1/hunts/park/awards?epoch=%s&limit=%u", stage->epoch,
                    (unsigned)PAGE);
@@ -282,22 +283,27 @@ static void assert_same(const struct stage *stage, uint32_t node, json_t *said,
     json_decref(said);
 }
 
-/* Checks one query at one node; `turn` selects the query. */
-static void check(struct stage *stage, uint32_t node, uint32_t turn)
+static void check_awards(struct stage *stage, uint32_t node)
 {
     char target[TARGET_BYTES];
     (void)snprintf(target, sizeof target, "/v1/hunts/park/awards?epoch=%s&limit=%u", stage->epoch,
                    (unsigned)PAGE);
     assert_same(stage, node, get(stage, node, target), stage->first);
     assert_same(stage, node, get(stage, node, stage->cursor), stage->rest);
+}
+
+/* `turn` selects the player. */
+static void check_neighbours(struct stage *stage, uint32_t node, uint32_t turn)
+{
     assert_same(stage, node, neighbours(stage, node, turn % NODES), stage->around[turn % NODES]);
 }
 
 static void check_all(struct stage *stage)
 {
     for (uint32_t i = 0; i < NODES; i++) {
-        for (uint32_t turn = 0; turn < NODES && stage->nodes[i].pid != 0; turn++)
-            check(stage, i, turn);
+        check_awards(stage, i);
+        for (uint32_t turn = 0; turn < NODES; turn++)
+            check_neighbours(stage, i, turn);
     }
 }
 
@@ -355,8 +361,10 @@ static void lose_one(struct stage *stage, uint32_t lost)
     for (bool moved = false; !moved; turn++) {
         const uint32_t node = turn % NODES;
         moved = has_moved_from(stage, lost);
-        if (stage->nodes[node].pid != 0)
-            check(stage, node, turn);
+        if (stage->nodes[node].pid != 0) {
+            check_awards(stage, node);
+            check_neighbours(stage, node, turn);
+        }
         if (process_now_ms() - begun > MOVED_MS)
             fail_msg("replicas of %s are not elsewhere; %s said: %s", stage->nodes[lost].name,
                      stage->nodes[observer].name, process_said(&stage->nodes[observer]));

@@ -26,7 +26,7 @@
 
 void load_init(struct load *load, struct players *players)
 {
-    *load = (struct load){.players = players};
+    *load = (struct load){.players = players, .pause_ms = PAUSE_AT_SEVERAL_MS};
     for (uint32_t i = 0; i < LOAD_CLIENTS; i++) {
         link_init(&load->clients[i].link);
         load->clients[i].first_player = i * LOAD_PLAYERS_PER_CLIENT;
@@ -201,7 +201,7 @@ static void handle_answer(struct load *load, struct client *client, const struct
             load->longest_ms = now_ms - client->made_at_ms;
         load->slowest_ms = elapsed_ms > load->slowest_ms ? elapsed_ms : load->slowest_ms;
         load->answers++;
-        const uint64_t pause_ms = load->node_count > 1 ? PAUSE_AT_SEVERAL_MS : PAUSE_MS;
+        const uint64_t pause_ms = load->node_count > 1 ? load->pause_ms : PAUSE_MS;
         client->again_at_ms = process_now_ms() + rng_below(load->players->rng, pause_ms + 1);
         client->repeat = !client->repeat && rng_chance(load->players->rng, 1, 8);
         if (!client->repeat)

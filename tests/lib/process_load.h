@@ -43,6 +43,7 @@ struct load {
     struct process *const *nodes;
     uint32_t node_count;
     uint64_t patience_ms; /* timeout before retrying at another node; 0: none */
+    uint64_t pause_ms;    /* with several nodes, a client's longest pause between requests */
     /* Statistics. */
     uint64_t answers, refused; /* 200; 503 and `unavailable` */
     uint64_t unanswered;       /* connections that ended during a request */
