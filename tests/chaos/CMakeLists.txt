@@ -20,6 +20,7 @@ cairn_python_test(chaos_hunt_file chaos 240 chaos/test_hunt_file_run.py NEEDS pr
 cairn_python_test(chaos_hunt_file_long chaos 1200 chaos/test_hunt_file_run.py long NEEDS programs)
 cairn_python_test(unit_chaos_target unit 120 chaos/test_target_logic.py)
 cairn_python_test(chaos_target chaos 300 chaos/test_target.py NEEDS cairnd cairnctl cairn-load)
+cairn_in_memory(chaos_broken_link chaos_target)
 # The first judges no latency and mostly waits, so these two share a core.
 set_property(TEST chaos_broken_link PROPERTY PROCESSORS 20)
 set_property(TEST chaos_target PROPERTY PROCESSORS 80)

@@ -7,6 +7,7 @@ foreach(variant IN ITEMS browser asyncio)
         NEEDS cairnd)
 endforeach()
 foreach(variant IN ITEMS node browser sync asyncio)
+    cairn_in_memory(integration_clients_${variant})
     cairn_python_test(integration_clients_${variant}_long integration 240 clients/test_conformance.py ${variant} --long
         NEEDS cairnd)
 endforeach()
@@ -14,6 +15,7 @@ cairn_python_test(unit_clients_versions unit 20 clients/test_versions.py)
 cairn_python_test(integration_clients_npm_package integration 240 clients/js/test_package.py)
 cairn_python_test(integration_clients_python_package integration 120 clients/python/test_package.py)
 cairn_python_test(integration_clients_python_runtime integration 120 clients/python/test_runtime.py NEEDS cairnd)
+cairn_in_memory(integration_clients_npm_package integration_clients_python_package integration_clients_python_runtime)
 
 # ./dev soak clients runs these, and installs the .NET SDK and workerd for them.
 cairn_python_test(dotnet_conformance dotnet 300 clients/test_conformance.py dotnet --long NEEDS cairnd)

@@ -48,6 +48,12 @@ foreach(name IN ITEMS bad_clients engine_bench tls tool_limits tools_ctl tools_l
     add_dependencies(integration_${name} ${all_programs})
 endforeach()
 
+foreach(name IN ITEMS bad_clients cluster_hunts cluster_moves cluster_names cluster_parted cluster_pause cluster_peers
+                      cluster_ranges cluster_return cluster_rpc cluster_stale cluster_status cluster_used operating
+                      record recover recover_stale snapshot_damage)
+    cairn_in_memory(integration_${name})
+endforeach()
+
 cairn_fewer_rounds(bad_clients CAIRN_ATTACK_RATE=200)
 cairn_fewer_rounds(cluster_kill "CAIRN_KILLS=5;CAIRN_ROUNDS=2")
 cairn_fewer_rounds(cluster_parted CAIRN_CUTS=1)
@@ -68,6 +74,9 @@ set_tests_properties(integration_store_flip PROPERTIES TIMEOUT 2400)
 
 # --- Tests in Python ----------------------------------------------------------------------------
 
+# These measure the disk or the memory, or interrupt writes.
+set(on_disk leader_change memory_limit migration rolling_changes write_budget)
+
 # cairn_script_test(NAME [arguments...] [AS SUFFIX] [TIMEOUT_S seconds] [NEEDS targets...]): test_NAME.py, as
 # integration_NAME or integration_NAME_SUFFIX. NEEDS adds to cairnd and cairnctl.
 function(cairn_script_test name)
@@ -78,6 +87,9 @@ function(cairn_script_test name)
     endif()
     cairn_python_test(${test} integration ${arg_TIMEOUT_S} integration/test_${name}.py ${arg_UNPARSED_ARGUMENTS}
         NEEDS cairnd cairnctl ${arg_NEEDS})
+    if(NOT name IN_LIST on_disk)
+        cairn_in_memory(${test})
+    endif()
 endfunction()
 
 foreach(name IN ITEMS access busy_event desk environment event_end files game generated_code import_route kinds

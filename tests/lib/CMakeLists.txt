@@ -23,3 +23,19 @@ cairn_library(cairn_process SYSTEM
         process_single.c
         process_state.c
         process_trio.c)
+
+# cairn_in_memory(TESTS...): their temporary folders are on a tmpfs, where an fsync takes no CPU. This is not for tests
+# of durability, or of what is in flight during a write. Tests named *_long stay on the disk, and so do all unless
+# /dev/shm allows programs and has room for the nodes' disk reserve, which it does not in most containers.
+execute_process(COMMAND findmnt --noheadings --first-only --direction backward --bytes --output SIZE,OPTIONS /dev/shm
+    OUTPUT_VARIABLE shm ERROR_QUIET)
+if(shm MATCHES "([0-9]+) +rw" AND CMAKE_MATCH_1 GREATER 4000000000 AND NOT shm MATCHES "noexec")
+    set_property(GLOBAL PROPERTY cairn_memory_folder /dev/shm)
+endif()
+function(cairn_in_memory)
+    get_property(folder GLOBAL PROPERTY cairn_memory_folder)
+    list(FILTER ARGN EXCLUDE REGEX "_long$")
+    if(folder AND ARGN)
+        set_property(TEST ${ARGN} APPEND PROPERTY ENVIRONMENT TMPDIR=${folder})
+    endif()
+endfunction()

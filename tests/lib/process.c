@@ -78,11 +78,13 @@ void process_init(struct process *process)
 void process_init_as(struct process *process, const char *name, const char *cluster)
 {
     *process = (struct process){
-        .folder = "/tmp/cairn-test-process-XXXXXX",
         .name = name,
         .end = -1,
         .out = -1,
     };
+    const char *parent = getenv("TMPDIR");
+    (void)snprintf(process->folder, sizeof process->folder, "%s/cairn-test-process-XXXXXX",
+                   parent != nullptr ? parent : "/tmp");
     if (mkdtemp(process->folder) == NULL)
         fail_msg("%s: %s", process->folder, strerror(errno));
     FILE *file = fopen(process_path(process, "n.yaml"), "w");
