@@ -5,6 +5,7 @@ import { createHash, randomUUID } from "node:crypto";
 import { cairnctl, cardLinkOf } from "./harness/cairnctl.js";
 import { waitUntil } from "./harness/nodes.js";
 import { assertPrints } from "./harness/printing.js";
+import { ON_PHONE, sharedOrganiser } from "./harness/shared_tabs.js";
 import {
   goTo,
   huntOf,
@@ -39,6 +40,9 @@ async function organiserPhone(stage, hunt, section, { quota, ...options } = {}) 
   return { page, requests: recordRequests(page) };
 }
 
+const sharedPhone = async (stage, hunt) =>
+  sharedOrganiser(stage, await inviteOrganiser(stage, hunt), { route: `/hunt/${hunt}/invite`, ...ON_PHONE });
+
 function recordRequests(page) {
   const requests = [];
   page.on("request", (request) => requests.push(new URL(request.url()).pathname));
@@ -69,7 +73,8 @@ export const tests = {
     const { cluster } = stage;
     const [home] = cluster.nodes;
     await cluster.play(rallyOf("cards", { closed: true, max: 7 }, { language: "fr-CA" }));
-    const { page, requests } = await organiserPhone(stage, "cards", "invite");
+    const page = await sharedPhone(stage, "cards");
+    const requests = recordRequests(page);
     const names = ["<b>Bears</b>", "Cats", "Dogs", "Élans", "Foxes", "Geese", "W".repeat(40)];
     await addTeams(page, "Cats\nDogs\nCats");
     await page.getByText("“Cats” is listed twice.").waitFor();
@@ -117,7 +122,7 @@ export const tests = {
 
   async "a player who takes a team's name gets no card"(stage) {
     await stage.cluster.play(rallyOf("rival", { max: 5 }));
-    const { page } = await organiserPhone(stage, "rival", "invite");
+    const page = await sharedPhone(stage, "rival");
     const body = JSON.stringify({ key: randomUUID(), code: "TENT", name: "Foxes" });
     const joining = { method: "POST", headers: { "Content-Type": "application/json" }, body };
     const rival = await page.evaluate(async (init) => (await fetch("/v1/hunts/rival/join", init)).json(), joining);

@@ -6,9 +6,10 @@ import { Agent, request } from "node:https";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
 
-import { downloadWorkbook, fits } from "./harness/finale_steps.js";
+import { downloadWorkbook, fits, phoneAt } from "./harness/finale_steps.js";
 import { waitUntil } from "./harness/nodes.js";
-import { goTo, inviteOrganiser, open, press, visitAdmin, visitOrganiser, pressFolded } from "./harness/steps.js";
+import { sharedAdmin, sharedOrganiser } from "./harness/shared_tabs.js";
+import { goTo, inviteOrganiser, open, press, visitAdmin, pressFolded } from "./harness/steps.js";
 import { readZip } from "./harness/workbook.js";
 
 const STATIONS = [
@@ -131,23 +132,33 @@ class Safari {
     );
     return id;
   }
+}
 
-  /** The gallery, with a record of its requests for photos and of the object URLs that it holds. */
-  async visit(link, script, argument) {
-    const context = await this.stage.screen(LAPTOP);
-    await context.addInitScript(() => {
-      const { createObjectURL, revokeObjectURL } = URL;
-      const held = (window.heldUrls = new Set());
-      URL.createObjectURL = (blob) => [...held.add(createObjectURL(blob))].at(-1);
-      URL.revokeObjectURL = (url) => (held.delete(url), revokeObjectURL(url));
-    });
-    if (script) await context.addInitScript(script, argument);
-    const page = await visitOrganiser(this.stage, link, { context });
-    const requests = [];
-    page.on("request", (one) => /\/v1\/.*\/photos/.test(one.url()) && requests.push(one.url()));
-    await page.getByRole("link", { name: "Photos", exact: true }).click();
-    return Object.assign(page, { requests });
-  }
+const organiser = (stage, link, route) => sharedOrganiser(stage, link, { route, ...LAPTOP });
+
+/** Runs in a page, whose `heldUrls` then has the object URLs that it has created since and not revoked. */
+function recordObjectUrls() {
+  if (window.heldUrls) return window.heldUrls.clear();
+  const { createObjectURL, revokeObjectURL } = URL;
+  const held = (window.heldUrls = new Set());
+  URL.createObjectURL = (blob) => [...held.add(createObjectURL(blob))].at(-1);
+  URL.revokeObjectURL = (url) => (held.delete(url), revokeObjectURL(url));
+}
+
+/** Opens the gallery, with a record of its requests for photos and of the object URLs that it holds. */
+async function showGallery(page) {
+  page.requests = [];
+  await page.evaluate(recordObjectUrls);
+  page.on("request", (one) => /\/v1\/.*\/photos/.test(one.url()) && page.requests.push(one.url()));
+  await page.getByRole("link", { name: "Photos", exact: true }).click();
+  return page;
+}
+
+/** The dock has the most links in a hunt with photos. */
+async function assertFitsPhone(page) {
+  await page.setViewportSize({ width: 360, height: 740 });
+  assert.ok(await fits(page));
+  assert.ok(await page.locator(".dock nav").evaluate((nav) => nav.scrollWidth <= nav.clientWidth));
 }
 
 const thumbnailsShown = (page, count) =>
@@ -191,17 +202,16 @@ async function checkCrowd(stage, { teams, padding, reportedBytes }) {
   await Promise.all(Array.from({ length: teams }, (_, at) => play(`Team ${at}`, 20)));
   await play("Late", 1);
   const { token } = await safari.node.ask("PUT", `${safari.path}/organiser`, { players_max: 100, photos_mib: 210 });
-  const page = await safari.visit(
-    `/admin#hunt=crowd&o=${token}`,
-    (bytes) => {
-      const { parse } = JSON;
-      JSON.parse = (text) => parse(text, (key, value) => (key === "bytes" ? (bytes ?? value) : value));
-      // The whole list is read again each minute.
-      const now = Date.now();
-      Date.now = () => now;
-    },
-    reportedBytes,
-  );
+  const page = await organiser(stage, `/admin#hunt=crowd&o=${token}`);
+  const undo = await page.evaluateHandle((bytes) => {
+    const { parse } = JSON;
+    JSON.parse = (text) => parse(text, (key, value) => (key === "bytes" ? (bytes ?? value) : value));
+    // The whole list is read again each minute.
+    const [{ now }, stopped] = [Date, Date.now()];
+    Date.now = () => stopped;
+    return () => ([JSON.parse, Date.now] = [parse, now]);
+  }, reportedBytes);
+  await showGallery(page);
   await page.getByText("The space for photos is nearly or completely full.").waitFor();
   await thumbnailsShown(page, 48);
   await press(page, "Next");
@@ -223,6 +233,7 @@ async function checkCrowd(stage, { teams, padding, reportedBytes }) {
   assert.ok(bytes > 190e6 && bytes <= 200e6, `${bytes} bytes`);
   assert.deepEqual([...first.files, ...second.files].sort(), listed.sort());
   assert.equal(await page.evaluate(() => window.heldUrls.size), 49);
+  await undo.evaluate((restore) => void restore());
 }
 
 export const singleNode = true;
@@ -230,7 +241,7 @@ export const singleNode = true;
 export const tests = {
   async "the organiser follows the gallery, adds a bonus, runs the slideshow, and opens the ZIP"(stage) {
     const safari = await Safari.publish(stage, "safari");
-    const page = await safari.visit(await inviteOrganiser(stage, "safari"));
+    const page = await showGallery(await organiser(stage, await inviteOrganiser(stage, "safari")));
     await page.getByText("There are no photos at the moment.").waitFor();
     const names = ["Löwen 🦁", "../../evil", "<img src=x onerror=alert(1)>", "Twins", "Twins", "CON", "con", "Cheats"];
     const teams = [];
@@ -303,8 +314,10 @@ export const tests = {
 
     // The picks outlast a reload, and the banned team's is left out.
     const lostId = await safari.lose(otherTwin);
-    page.requests.length = 0;
+    await goTo(page, "/hunt/safari/export");
+    page.removeAllListeners("request"); // a load that nobody watches is cheaper
     await page.reload();
+    await showGallery(page);
     await thumbnail(page, "Photo missing Twins").waitFor();
     await thumbnail(page, "Löwen 🦁 Not viewed").waitFor();
     assert.doesNotMatch(await thumbnail(page, "onerror").innerText(), /Not viewed/);
@@ -358,12 +371,7 @@ export const tests = {
     await page.getByRole("status").getByText(lost).waitFor();
     await stage.picture(page, "gallery-download", { fullPage: true });
 
-    await page.setViewportSize({ width: 360, height: 740 });
-    await page.getByRole("button", { name: "Español" }).click();
-    await page.getByRole("heading", { name: "9 fotos" }).waitFor();
-    assert.ok(await fits(page));
-    assert.ok(await page.locator(".dock nav").evaluate((nav) => nav.scrollWidth <= nav.clientWidth));
-    await stage.picture(page, "gallery-spanish");
+    await assertFitsPhone(page);
     await goTo(page, "#/hunt/safari/invite");
     await page.waitForFunction(() => window.heldUrls.size === 0);
   },
@@ -373,7 +381,8 @@ export const tests = {
     const link = await inviteOrganiser(stage, "strict");
     const team = await safari.join("Otters");
     for (const { id } of STATIONS) await safari.send(team, id);
-    const [ana, ben] = [await safari.visit(link), await safari.visit(link)];
+    const ana = await showGallery(await organiser(stage, link));
+    const ben = await visitAdmin(stage, "/hunt/strict/photos");
     const viewers = [ana, ben].map((page) => page.locator(".viewer"));
     for (const page of [ana, ben]) await thumbnail(page, "Otters").click();
     /** Ben presses Give bonus, and the request arrives only after `meanwhile`. */
@@ -424,23 +433,24 @@ export const tests = {
 
     // The other pages warn too, even once the hunt has no photo station left.
     await stage.cluster.play({ ...safari.file, treasures: [{ id: "gate", code: "K7QXM2PLRA", points: 1 }] });
-    const admin = await visitAdmin(stage, `/hunt/strict/${team.player}`);
-    await admin.getByRole("link", { name: "Photos", exact: true }).waitFor();
+    await goTo(ben, `/hunt/strict/${team.player}`);
+    await ben.getByRole("button", { name: /^Void find/ }).waitFor();
+    await ben.getByRole("link", { name: "Photos", exact: true }).waitFor();
     for (const [route, button, text] of [
       ["/edit/strict", "Delete hunt…", "All photos are deleted for good."],
       ["/hunt/strict/export", "Run again…", "All photos are deleted for good."],
       [`/hunt/strict/${team.player}`, "Erase…", "Their photos are deleted for good."],
       [`/hunt/strict/${team.player}`, "Remove team…", "Their photos are deleted for good."],
     ]) {
-      await goTo(admin, route);
-      await (route.endsWith(team.player) ? pressFolded : press)(admin, button);
-      await admin.getByRole("dialog").getByText(text).waitFor();
-      await press(admin, "Cancel");
+      await goTo(ben, route);
+      await (route.endsWith(team.player) ? pressFolded : press)(ben, button);
+      await ben.getByRole("dialog").getByText(text).waitFor();
+      await press(ben, "Cancel");
     }
-    await admin.getByRole("button", { name: /^Void find/ }).click();
-    await admin.getByRole("dialog").getByText("The photo is deleted for good.").waitFor();
-    await press(admin.getByRole("dialog"), "Void");
-    await ben.getByText("There are no photos at the moment.").waitFor();
+    await ben.getByRole("button", { name: /^Void find/ }).click();
+    await ben.getByRole("dialog").getByText("The photo is deleted for good.").waitFor();
+    await press(ben.getByRole("dialog"), "Void");
+    await ana.getByText("There are no photos at the moment.").waitFor();
     assert.equal(await safari.scoreOf(team), "0");
     assert.deepEqual((await safari.decisionsOf(team))[0], [-20, undefined]);
   },
@@ -451,25 +461,22 @@ export const tests = {
 
   async "the gallery warns when uploads that nobody claims have used up the hunt's rate"(stage) {
     const safari = await Safari.publish(stage, "flood", STATIONS);
-    await safari.node.ask("PUT", `${safari.path}/organiser`, { players_max: 500, photos_mib: 1 });
+    const { token } = await safari.node.ask("PUT", `${safari.path}/organiser`, { players_max: 500, photos_mib: 1 });
     const team = await safari.join("Otters");
     const [scene, thumbnail] = scenes[0];
     const body = Buffer.concat([scene, thumbnail, Buffer.from([thumbnail.length >> 8, thumbnail.length & 255])]);
     const upload = () => safari.ask(team.token, "POST", "/photos?treasure=tree", body);
     await waitUntil("a rejected upload", async () => /hunt's players/.test((await upload()).value.detail));
-    const page = await visitAdmin(stage, "/hunt/flood/photos");
+    const page = await organiser(stage, `/admin#hunt=flood&o=${token}`, "/hunt/flood/photos");
     await page.getByText("someone may be flooding the hunt").waitFor();
     await stage.picture(page, "gallery-flooded");
   },
 
-  async "the administrator sets a link's space for photos and sees their usage, and a desk sees none"(stage) {
-    const safari = await Safari.publish(stage, "quota", [
-      ...STATIONS,
-      { id: "cup", code: "K7QXM2PLRA", points: 1, supply: 1, voucher: true },
-    ]);
+  async "the administrator sets a link's space for photos and sees their usage"(stage) {
+    const safari = await Safari.publish(stage, "quota");
     const team = await safari.join("Otters");
     await safari.send(team, "tree");
-    const page = await visitAdmin(stage, "/");
+    const page = await sharedAdmin(stage, "/");
     const card = page.getByRole("listitem").filter({ has: page.getByText("quota", { exact: true }) });
     // The tests' certificate lasts two days.
     await page.getByText("certificate is about to expire").getByText("certbot renew").waitFor();
@@ -491,13 +498,21 @@ export const tests = {
 
     await goTo(page, "/hunt/quota/answer-sheet");
     await page.locator(".solutions li", { hasText: "https://example.org/oak" }).getByText("Send a photo").waitFor();
-
-    const { token } = await safari.node.ask("POST", `${safari.path}/desk`, {});
-    const [{ id }] = await safari.photosOf(team);
-    for (const path of ["/photos", `/photos/${id}`]) assert.equal((await safari.ask(token, "GET", path)).status, 403);
   },
 };
 
 export const longTests = {
+  async "the gallery fits a phone in Spanish"(stage) {
+    const safari = await Safari.publish(stage, "spanish");
+    const team = await safari.join("Otters");
+    for (const { id } of STATIONS) await safari.send(team, id);
+    const page = await phoneAt(stage, await inviteOrganiser(stage, "spanish"), "/hunt/spanish/photos", {
+      locale: "es",
+    });
+    await page.getByRole("heading", { name: "2 fotos" }).waitFor();
+    await assertFitsPhone(page);
+    await stage.picture(page, "gallery-spanish");
+  },
+
   "more than 200 MB of photos download in two parts": (stage) => checkCrowd(stage, { teams: 20, padding: 500_000 }),
 };

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
-import { huntOf, join, Player, poll, press, recordFrames, storedMe, visit, visitAdmin } from "./harness/steps.js";
+import { sharedAdmin } from "./harness/shared_tabs.js";
+import { huntOf, join, Player, poll, press, recordFrames, storedMe, visit } from "./harness/steps.js";
 
 async function bannedOf(players) {
   const pages = await Promise.all(players.map(({ node, path }) => node.ask("GET", `${path}?consistent=true`)));
@@ -15,6 +16,23 @@ async function nextSecond() {
   await waitUntil("the next second", () => Date.now() > second);
   return new Date(second + 9 * 3_600_000).toISOString().slice(0, 19).replace(/:00$/, "");
 }
+
+async function assertToldOfRemovalAndBan(stage, page, hunt) {
+  const [home] = stage.cluster.nodes;
+  const path = `/v1/hunts/${hunt}/players/${(await storedMe(page, hunt)).player}`;
+  await home.ask("PUT", `${path}/name`, { name: "" });
+  await poll(page);
+  await page.getByText("Only the organiser can give you a new name.").waitFor();
+  await stage.picture(page, "play-name-locked");
+  await home.ask("PUT", `${path}/ban`, {});
+  await poll(page);
+  await page.getByRole("alert").getByText("The organiser has banned you from this hunt.").waitFor();
+  assert.deepEqual(await page.getByRole("button").allTextContents(), []);
+  await stage.picture(page, "play-banned");
+  await stage.accessible(page);
+}
+
+const adminAt = (stage, route) => sharedAdmin(stage, route, { timezoneId: "Asia/Tokyo" });
 
 export const singleNode = true;
 
@@ -55,7 +73,7 @@ export const tests = {
     const [gone, anna] = await Promise.all(["Private", "Anna"].map((name) => Player.join(home, "activity", name)));
     await gone.find("lighthouse");
     await anna.find("crane");
-    const admin = await visitAdmin(stage, "/hunt/activity");
+    const admin = await adminAt(stage, "/hunt/activity");
     const activity = admin.getByRole("region", { name: "Activity" });
     await activity.getByText("Private").waitFor();
     await home.ask("DELETE", gone.path);
@@ -66,25 +84,7 @@ export const tests = {
     await stage.picture(admin, "admin-erased");
   },
 
-  async "a player is told of a removed name and of a ban"(stage) {
-    const [home] = stage.cluster.nodes;
-    await stage.cluster.play(huntOf("told"));
-    const page = await visit(stage, await stage.profile({ serviceWorkers: "block" }), "/play/told");
-    await join(page, "Rude", "TENT");
-    const path = `/v1/hunts/told/players/${(await storedMe(page, "told")).player}`;
-    await home.ask("PUT", `${path}/name`, { name: "" });
-    await poll(page);
-    await page.getByText("Only the organiser can give you a new name.").waitFor();
-    await stage.picture(page, "play-name-locked");
-    await home.ask("PUT", `${path}/ban`, {});
-    await poll(page);
-    await page.getByRole("alert").getByText("The organiser has banned you from this hunt.").waitFor();
-    assert.deepEqual(await page.getByRole("button").allTextContents(), []);
-    await stage.picture(page, "play-banned");
-    await stage.accessible(page);
-  },
-
-  async "the organiser closes joining, and reopens it"(stage) {
+  async "the organiser closes and reopens joining, and the next player is told of a removed name and of a ban"(stage) {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(huntOf("door", { join: { code: "TENT", max: 9, reuse: true } }));
     const before = await home.ask("GET", "/v1/hunts/door");
@@ -93,7 +93,7 @@ export const tests = {
     await invitation.waitFor();
     const phone = await visit(stage, await stage.profile({ serviceWorkers: "block" }), "/play/door");
     await phone.getByRole("heading", { name: "Harbour Night" }).waitFor();
-    const admin = await visitAdmin(stage, "/hunt/door/invite");
+    const admin = await adminAt(stage, "/hunt/door/invite");
 
     await press(admin, "Close joining");
     await admin.getByText("running, joining closed").waitFor();
@@ -112,6 +112,7 @@ export const tests = {
     await join(phone, "Anna", "TENT");
     const after = await home.ask("GET", "/v1/hunts/door");
     assert.deepEqual(after, { ...before, version: before.version + 2, active_from_epoch: after.active_from_epoch });
+    await assertToldOfRemovalAndBan(stage, phone, "door");
   },
 
   async "the organiser bans a guesser, and everyone who joined in a period"(stage) {
@@ -123,7 +124,7 @@ export const tests = {
     for (const code of ["AAAA", "BBBB", "CCCC"]) await guesser.claim({ code });
     const from = await nextSecond();
     const players = [anna, guesser, await enter("Bot 1")];
-    const admin = await visitAdmin(stage, "/hunt/bots", { timezoneId: "Asia/Tokyo" });
+    const admin = await adminAt(stage, "/hunt/bots");
     const dialog = admin.getByRole("dialog");
 
     await admin.getByText("Cheating and misuse").click();

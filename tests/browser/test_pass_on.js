@@ -4,7 +4,8 @@ import { randomUUID } from "node:crypto";
 
 import { codeHunt, Crowd, fits, past, phoneAt } from "./harness/finale_steps.js";
 import { waitUntil } from "./harness/nodes.js";
-import { eventually, goTo, inviteOrganiser, join, open, press, said, scoreIs, storedMe } from "./harness/steps.js";
+import { followLink, ON_PHONE, sharedOrganiser } from "./harness/shared_tabs.js";
+import { eventually, goTo, inviteOrganiser, join, press, said, scoreIs, storedMe } from "./harness/steps.js";
 import { visit, visitAdmin } from "./harness/steps.js";
 
 const NAMES = ["Anna", "Ben", "Cleo", "Dan"];
@@ -60,12 +61,14 @@ async function awaitEpochs(node, count) {
 
 /** A phone whose player has joined. */
 async function phoneOf(stage, hunt, name) {
-  const phone = await visit(stage, await stage.profile(), `/play/${hunt}`);
+  const phone = await visit(stage, await stage.profile({ serviceWorkers: "block" }), `/play/${hunt}`);
   await join(phone, name);
   return phone;
 }
 
 const scan = (phone, treasure) => phone.evaluate((code) => (location.hash = `c=${code}`), `CODE${treasure}`);
+
+const sharedPhoneAt = (stage, link, route) => sharedOrganiser(stage, link, { route, ...ON_PHONE });
 
 async function look(stage, page, name) {
   assert.ok(await fits(page), name);
@@ -106,7 +109,7 @@ export const tests = {
     assert.equal((await findersOf(crowd)).length, 1, "the second team has no claim that could lose");
     await stage.cluster.play(huntOf("late", { closes_at: past() }));
 
-    const page = await phoneAt(stage, await inviteOrganiser(stage, "late"));
+    const page = await sharedPhoneAt(stage, await inviteOrganiser(stage, "late"));
     await page.evaluate(() => addEventListener("click", () => (window.clicks = (window.clicks ?? 0) + 1), true));
     await page.getByRole("link", { name: "Winners" }).click();
     await press(page, "Void: Headphones, Cheat");
@@ -124,11 +127,12 @@ export const tests = {
     await won.tap();
     const code = await phone.locator(".voucher-code").innerText();
     const { token } = await home.ask("POST", "/v1/hunts/late/desk", { hours: 1 });
-    const desk = await open(page.context(), `${home.url}/admin#hunt=late&d=${token}`);
-    await desk.getByLabel("Voucher code").fill(code);
-    await said(desk, "Valid voucher");
-    await press(desk, "Hand over: Headphones, Owls");
-    await said(desk, /^Handed over/);
+    await followLink(page, `/admin#hunt=late&d=${token}`);
+    await page.getByRole("heading", { name: "Prize desk" }).waitFor();
+    await page.getByLabel("Voucher code").fill(code);
+    await said(page, "Valid voucher");
+    await press(page, "Hand over: Headphones, Owls");
+    await said(page, /^Handed over/);
     await goTo(page, "/hunt/late/reveal");
     await page.getByText("The results are final.").waitFor();
   },
@@ -139,7 +143,7 @@ export const tests = {
     await crowd.ask("PUT", ben, "ban", {});
     const phone = await phoneOf(stage, "cheat", "Owls");
     await phone.context().setOffline(true);
-    const page = await phoneAt(stage, await inviteOrganiser(stage, "cheat"), `/hunt/cheat/${anna.id}`);
+    const page = await sharedPhoneAt(stage, await inviteOrganiser(stage, "cheat"), `/hunt/cheat/${anna.id}`);
     await press(page, "Ban…");
     assert.ok(await dialogOf(page).getByLabel("Void find: Headphones").isChecked());
     await press(dialogOf(page), "Ban");
@@ -179,7 +183,7 @@ export const tests = {
     const { crowd, ranked } = await race(stage.cluster, "pair", 4, 2);
     const link = await inviteOrganiser(stage, "pair");
     await Promise.all(ranked.slice(0, 2).map((one) => crowd.ask("PUT", one, "actions/1/void", {})));
-    const pages = await Promise.all([0, 1].map(() => phoneAt(stage, link, "/hunt/pair/winners")));
+    const pages = await Promise.all([sharedPhoneAt, phoneAt].map((open) => open(stage, link, "/hunt/pair/winners")));
     for (const page of pages) await press(page, "Give to… Headphones");
     for (const page of pages) await suggests(page, "Cleo");
     const [first, second] = pages;

@@ -7,6 +7,7 @@ import { join as joinPath } from "node:path";
 import { assertSameExport, codeHunt, Crowd, downloadWorkbook, fits, phoneAt } from "./harness/finale_steps.js";
 import { waitUntil } from "./harness/nodes.js";
 import { answer, inLobby, rowOf, skip, stationOf } from "./harness/play_steps.js";
+import { ON_PHONE, sharedOrganiser } from "./harness/shared_tabs.js";
 import {
   eventually,
   goTo,
@@ -34,6 +35,11 @@ const rallyOf = (hunt, treasures, more) => ({
   join: { code: "TENT", max: 40 },
   ...more,
 });
+
+const PHONE = { ...ON_PHONE, timezoneId: "UTC" };
+
+const organiserAt = async (stage, hunt, section) =>
+  sharedOrganiser(stage, await inviteOrganiser(stage, hunt), { route: `/hunt/${hunt}/${section}`, ...PHONE });
 
 async function look(stage, page, name) {
   assert.ok(await fits(page), name);
@@ -98,16 +104,15 @@ async function playRescue(stage, hunt) {
     question(ZOO, "Zoo", ["okapi"], { match: "auto" }),
   ];
   await stage.cluster.play(rallyOf(hunt, treasures, { lobby: true }));
-  const teams = await Promise.all(
-    ["007", "=Owls", "Foxes"].map((name, at) => teamInLobby(stage, nodes[at], hunt, name)),
-  );
-  const [waiting, skipping, third] = teams;
-  const organiser = await phoneAt(stage, await inviteOrganiser(stage, hunt), `/hunt/${hunt}/progress`);
+  const teams = await Promise.all(["007", "=Owls"].map((name, at) => teamInLobby(stage, nodes[at + 1], hunt, name)));
+  const [, skipping] = teams;
+  const third = await Player.join(nodes[0], hunt, "Foxes");
+  const organiser = await organiserAt(stage, hunt, "progress");
   await startFromLobby(stage, organiser, teams);
 
-  for (const team of [waiting, skipping]) await answerWrongly(team, "Bastille", "1789");
+  for (const team of teams) await answerWrongly(team, "Bastille", "1789");
   await skip(stationOf(skipping.page, "Bastille"));
-  await answerWrongly(third, "Zoo", "zebra");
+  assert.equal(await third.claim({ treasure: ZOO, answer: "zebra" }), "nothing");
   await organiser.getByRole("link", { name: "By station" }).click();
   const bastille = reportOf(organiser, "Bastille");
   await bastille.getByText("0 found · 1 skipped").waitFor();
@@ -115,14 +120,13 @@ async function playRescue(stage, hunt) {
   await reportOf(organiser, "Zoo").getByText("zebra").waitFor();
   await look(stage, organiser, "by-station");
   await press(organiser, "Accept this answer: 1789");
-  await look(stage, organiser, "accept-dialog");
+  await stage.picture(organiser, "rescue-accept-dialog");
   await confirm(organiser, "Accept this answer");
   await said(organiser, "2 finds counted.");
-  for (const { page } of [waiting, skipping]) await eventually(page, page.locator(".score strong", { hasText: "10" }));
+  for (const { page } of teams) await eventually(page, page.locator(".score strong", { hasText: "10" }));
   await awaitVersion(nodes[0], hunt);
-  await answer(stationOf(third.page, "Bastille"), "1789");
-  await said(third.page, "Found: Bastille. 10 points!");
-  for (const team of teams) assert.equal((await pageOf(team)).score, "10");
+  assert.equal(await third.claim({ treasure: BASTILLE, answer: "1789" }), "found");
+  for (const team of [...teams, third]) assert.equal((await pageOf(team)).score, "10");
   await bastille.getByText("3 found", { exact: true }).waitFor();
   assert.deepEqual(await bastille.getByRole("button").allTextContents(), ["Replace the solution"]);
 
@@ -143,7 +147,7 @@ async function playRescue(stage, hunt) {
     });
   await goTo(organiser, `/hunt/${hunt}/export`);
   const sheets = await downloadWorkbook(organiser, hunt);
-  await look(stage, organiser, "export");
+  await stage.picture(organiser, "rescue-export", { fullPage: true });
   assert.deepEqual(sheets.Stations[0], ["Team", "Total", "Bastille", "Zoo"]);
   const rowsOf = (name, columns) => sheets[name].slice(1).map((row) => row.slice(0, columns));
   assert.deepEqual(
@@ -167,24 +171,15 @@ async function accept(page, label, text, check = async () => {}) {
   await page.getByRole("dialog").waitFor({ state: "detached" });
 }
 
-export const tests = {
-  "three teams start together, a typo in the key is put right, and an erased answer is gone": (stage) =>
-    playRescue(stage, "rescue"),
+async function assertDockFits(stage, page, language) {
+  const [width, height] = await page.locator(".dock .controls").evaluate((bar) => [bar.scrollWidth, bar.scrollHeight]);
+  assert.ok(width <= 360 && height <= 80, `${language}: ${width} by ${height}`);
+  await stage.picture(page, `rescue-dock-${language}`);
+}
 
-  async "a team that paid for the accepted answer and then solved the station gets that back, but not its tip"(stage) {
-    const [home] = stage.cluster.nodes;
-    const zoo = question(ZOO, "Zoo", ["okapi"], { wrong_cost: 3, tips: [{ text: "Stripes", cost: 2 }] });
-    await stage.cluster.play(rallyOf("refund", [zoo]));
-    const [paid, other] = await Promise.all(["Foxes", "Owls"].map((name) => Player.join(home, "refund", name)));
-    for (const action of [{ tip: 1 }, { answer: "zebra" }, { answer: "okapi" }])
-      await paid.claim({ treasure: ZOO, ...action });
-    for (const text of ["lion", "okapi"]) await other.claim({ treasure: ZOO, answer: text });
-    const page = await phoneAt(stage, await inviteOrganiser(stage, "refund"), "/hunt/refund/stations");
-    await reportOf(page, "Zoo").getByText("2 found").waitFor();
-    await accept(page, "Accept this answer", "zebra");
-    await said(page, "1 find counted.");
-    assert.deepEqual([(await pageOf(paid)).score, (await pageOf(other)).score], ["8", "7"]);
-  },
+export const tests = {
+  "teams start together, a typo in the key is put right, and an erased answer is gone": (stage) =>
+    playRescue(stage, "rescue"),
 
   async "accepting an answer credits every answer that becomes right, and the workbook counts the last try"(stage) {
     const [home] = stage.cluster.nodes;
@@ -202,7 +197,7 @@ export const tests = {
     await stage.cluster.play(rallyOf("widened", [{ ...steps, answers: ["12", "30"] }]));
     const { seq } = await home.ask("PUT", `${moles.path}/finds/${ZOO}`, {});
     await home.ask("PUT", `${moles.path}/actions/${seq}/void`, {});
-    const page = await phoneAt(stage, await inviteOrganiser(stage, "widened"), "/hunt/widened/stations");
+    const page = await organiserAt(stage, "widened", "stations");
     const station = reportOf(page, "Steps");
     await station.getByText("2 out of tries").waitFor();
     await station.locator("li", { hasText: "×2" }).getByText("Foxes, Owls").waitFor();
@@ -232,35 +227,6 @@ export const tests = {
     assert.deepEqual(tries, { Foxes: 1, Owls: 1, Hares: 2, Wrens: 2, Moles: 1 });
   },
 
-  /** Foxes give an answer that the key lacks, then Owls and Foxes the listed one. It is accepted after the decay. */
-  async "accepting an answer long after the find keeps the points, and wins the tie"(stage) {
-    const [home] = stage.cluster.nodes;
-    const zoo = question(ZOO, "Zoo", ["okapi"], {
-      points: 100,
-      wrong_cost: 2,
-      decay: { points: 80, per_ms: 8000, floor: 20 },
-    });
-    await stage.cluster.play(rallyOf("decay", [zoo]));
-    const teams = await Promise.all(["Foxes", "Owls"].map((name) => Player.join(home, "decay", name)));
-    const [foxes, owls] = teams;
-    for (const [team, text] of [
-      [foxes, "zebra"],
-      [owls, "okapi"],
-      [foxes, "okapi"],
-    ])
-      await team.claim({ treasure: ZOO, answer: text });
-    const page = await phoneAt(stage, await inviteOrganiser(stage, "decay"), "/hunt/decay/stations");
-    const newcomer = `/v1/hunts/decay/players/${idOf(1)}`;
-    await waitUntil("the decay", async () => (await home.ask("GET", newcomer)).open[0].points === 20);
-    await reportOf(page, "Zoo").getByText("2 found").waitFor();
-    await accept(page, "Accept this answer", "zebra");
-    assert.deepEqual(await Promise.all(teams.map(async (team) => (await pageOf(team)).score)), ["100", "100"]);
-    await waitUntil("Foxes in the lead", async () => {
-      const { entries } = await home.ask("GET", "/v1/hunts/decay/leaderboard");
-      return `${entries.map(({ name }) => name)}` === "Foxes,Owls";
-    });
-  },
-
   async "a team is moved on, a removed station keeps its name, and a team that was a mistake is removed"(stage) {
     const [home] = stage.cluster.nodes;
     const treasures = [
@@ -274,7 +240,7 @@ export const tests = {
     const [foxes, typo] = await Promise.all(["Foxes", "Foxse"].map((name) => Player.join(home, "moved", name)));
     route.starts = { [foxes.id]: BASTILLE, [typo.id]: ZOO };
     await home.ask("PUT", "/v1/hunts/moved", hunt);
-    const page = await phoneAt(stage, await inviteOrganiser(stage, "moved"), "/hunt/moved/stations");
+    const page = await organiserAt(stage, "moved", "stations");
     await press(page, "Keep wrong answers");
     await said(page, "Wrong answers will be listed");
     await awaitVersion(home, "moved");
@@ -337,23 +303,14 @@ export const tests = {
     await home.ask("PUT", "/v1/hunts/late", { ...hunt, lobby: true });
     const [opens_at, closes_at] = [25, 27].map((hours) => new Date(Date.now() + hours * HOUR).toISOString());
     await home.ask("PUT", "/v1/hunts/late", { ...hunt, opens_at, closes_at });
-    const page = await phoneAt(stage, await inviteOrganiser(stage, "late"), "/hunt/late/reveal", { timezoneId: "UTC" });
-    await page.addInitScript(() => (Date.now = () => new Date().getTime() - 600_000));
-    await page.reload();
+    const page = await stage.sharedTabs.take(stage, PHONE);
+    await page.evaluate(() => (Date.now = () => new Date().getTime() - 600_000));
+    await organiserAt(stage, "late", "reveal");
     await page
       .locator(".dock")
       .getByText(new RegExp(`^starts .*${opens_at.slice(11, 16)}$`))
       .waitFor();
-    for (const language of ["Deutsch", "Français", "Español", "English"]) {
-      await press(page, language);
-      await page.locator(".languages [aria-pressed=true]", { hasText: language }).waitFor();
-      const { width, height } = await page.locator(".dock .controls").evaluate((bar) => ({
-        width: bar.scrollWidth,
-        height: bar.scrollHeight,
-      }));
-      assert.ok(width <= 360 && height <= 80, `${language}: ${width} by ${height}`);
-      await stage.picture(page, `rescue-dock-${language}`);
-    }
+    await assertDockFits(stage, page, "English");
     await stage.accessible(page);
     await press(page, "Start now");
     await page.getByLabel("Move the end").check();
@@ -380,6 +337,7 @@ export const tests = {
     const file = await stored();
     assert.deepEqual([file.lobby, file.closes_at, file.frozen_at], [true, undefined, undefined]);
     await page.locator(".dock").getByText("in the lobby").waitFor();
+    await page.evaluate(() => (Date.now = () => new Date().getTime()));
   },
 };
 
@@ -511,5 +469,64 @@ export const longTests = {
     await said(page, "A workbook holds up to 100,000 finds");
     await page.getByRole("link", { name: "Download finds 100,001 rows" }).waitFor();
     assert.equal(await page.getByRole("link", { name: "huge.xlsx" }).count(), 0);
+  },
+
+  async "a team that paid for the accepted answer and then solved the station gets that back, but not its tip"(stage) {
+    const [home] = stage.cluster.nodes;
+    const zoo = question(ZOO, "Zoo", ["okapi"], { wrong_cost: 3, tips: [{ text: "Stripes", cost: 2 }] });
+    await stage.cluster.play(rallyOf("refund", [zoo]));
+    const [paid, other] = await Promise.all(["Foxes", "Owls"].map((name) => Player.join(home, "refund", name)));
+    for (const action of [{ tip: 1 }, { answer: "zebra" }, { answer: "okapi" }])
+      await paid.claim({ treasure: ZOO, ...action });
+    for (const text of ["lion", "okapi"]) await other.claim({ treasure: ZOO, answer: text });
+    const page = await organiserAt(stage, "refund", "stations");
+    await reportOf(page, "Zoo").getByText("2 found").waitFor();
+    await accept(page, "Accept this answer", "zebra");
+    await said(page, "1 find counted.");
+    assert.deepEqual([(await pageOf(paid)).score, (await pageOf(other)).score], ["8", "7"]);
+  },
+
+  /** Foxes give an answer that the key lacks, then Owls and Foxes the listed one. It is accepted after the decay. */
+  async "accepting an answer long after the find keeps the points, and wins the tie"(stage) {
+    const [home] = stage.cluster.nodes;
+    const zoo = question(ZOO, "Zoo", ["okapi"], {
+      points: 100,
+      wrong_cost: 2,
+      decay: { points: 80, per_ms: 8000, floor: 20 },
+    });
+    await stage.cluster.play(rallyOf("decay", [zoo]));
+    const teams = await Promise.all(["Foxes", "Owls"].map((name) => Player.join(home, "decay", name)));
+    const [foxes, owls] = teams;
+    for (const [team, text] of [
+      [foxes, "zebra"],
+      [owls, "okapi"],
+      [foxes, "okapi"],
+    ])
+      await team.claim({ treasure: ZOO, answer: text });
+    const page = await organiserAt(stage, "decay", "stations");
+    const newcomer = `/v1/hunts/decay/players/${idOf(1)}`;
+    await waitUntil("the decay", async () => (await home.ask("GET", newcomer)).open[0].points === 20);
+    await reportOf(page, "Zoo").getByText("2 found").waitFor();
+    await accept(page, "Accept this answer", "zebra");
+    assert.deepEqual(await Promise.all(teams.map(async (team) => (await pageOf(team)).score)), ["100", "100"]);
+    await waitUntil("Foxes in the lead", async () => {
+      const { entries } = await home.ask("GET", "/v1/hunts/decay/leaderboard");
+      return `${entries.map(({ name }) => name)}` === "Foxes,Owls";
+    });
+  },
+
+  async "the dock of a hunt that starts tomorrow fits a phone in the other languages"(stage) {
+    const opens_at = new Date(Date.now() + 25 * HOUR).toISOString();
+    await stage.cluster.play(rallyOf("tomorrow", [question(ZOO, "Zoo", ["okapi"])], { opens_at }));
+    const page = await phoneAt(stage, await inviteOrganiser(stage, "tomorrow"), "/hunt/tomorrow/reveal");
+    await page
+      .locator(".dock")
+      .getByText(/^starts /)
+      .waitFor();
+    for (const language of ["Deutsch", "Français", "Español"]) {
+      await press(page, language);
+      await page.locator(".languages [aria-pressed=true]", { hasText: language }).waitFor();
+      await assertDockFits(stage, page, language);
+    }
   },
 };

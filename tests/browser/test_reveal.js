@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
-import { huntOf, Player, press, recordFrames, setHidden, visit, visitAdmin } from "./harness/steps.js";
+import { sharedAdmin } from "./harness/shared_tabs.js";
+import { huntOf, Player, press, recordFrames, setHidden, visit } from "./harness/steps.js";
 
 const INFO = /\/info$/;
 const RESULTS = /\/(leaderboard|awards)\?/;
@@ -69,7 +70,7 @@ export const tests = {
     const frozen_at = soon();
     await cluster.play(huntOf("reveal", { frozen_at }));
     await screen.getByText("Leaderboard frozen").waitFor();
-    const admin = await visitAdmin(stage, "/hunt/reveal");
+    const admin = await sharedAdmin(stage, "/hunt/reveal");
     await admin.getByText("The public leaderboard has been frozen since").waitFor();
     await ben.find("lighthouse");
     await home.ask("PUT", `${anna.path}/actions/1/void`, {});
@@ -150,7 +151,7 @@ export const tests = {
     });
     const screen = await visit(stage, await stage.screen(), "/screen/storm");
     await screen.getByText("Paused", { exact: true }).waitFor();
-    const admin = await visitAdmin(stage, "/hunt/storm/reveal");
+    const admin = await sharedAdmin(stage, "/hunt/storm/reveal");
     await admin.getByText("A paused hunt does not end by itself.").waitFor();
     await admin.getByText("The results are not final.").waitFor();
     await admin.getByRole("button", { name: "End now" }).click();
@@ -163,7 +164,7 @@ export const tests = {
   async "added time applies at once, and the editor names a delay only for other changes"(stage) {
     const endIn = (year) => `${year}-01-01T00:00:00Z`;
     await stage.cluster.play(huntOf("longer", { closes_at: endIn(2097) }));
-    const page = await visitAdmin(stage, "/edit/longer/yaml");
+    const page = await sharedAdmin(stage, "/edit/longer/yaml");
     const file = page.getByLabel("Hunt file");
     const publish = async (edit, hasRest) => {
       await file.fill(edit(await waitUntil("the file", () => file.inputValue())));

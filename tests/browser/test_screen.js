@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
 import { showsQrCodeOf } from "./harness/qr.js";
-import { huntOf, idOf, Player, visit, visitAdmin } from "./harness/steps.js";
+import { goTo, huntOf, idOf, Player, setHidden, visit, visitAdmin } from "./harness/steps.js";
 
 const HUNT = `hunt: fair
 title: Summer Night in the Park
@@ -54,6 +54,48 @@ async function signIn(stage, node) {
   return page;
 }
 
+/** The editor shows faults at their lines, and what changes. */
+async function editRadius(stage, page) {
+  const [first] = stage.cluster.nodes;
+  await goTo(page, "/");
+  await page.locator(`a[href="#/edit/fair"]`).first().click();
+  await page.getByRole("link", { name: "Advanced" }).click();
+  const file = page.getByLabel("Hunt file");
+  await page.getByText("No changes.").waitFor();
+  const text = await file.inputValue();
+  await file.fill(text.replace("radius: 10", "radius: 0"));
+  await page.getByRole("button", { name: "Line" }).first().click();
+  await page.locator(".gutter .bad").waitFor();
+  await file.fill(text.replace("radius: 10", "radius: 45"));
+  await page.getByText("10 → 45").waitFor();
+  await stage.accessible(page);
+  await stage.picture(page, "admin-edit");
+  await page.getByRole("button", { name: "Publish" }).click();
+  await page.getByText("Version").waitFor();
+  await waitUntil("the radius at another node", async () => {
+    const { treasures } = await first.ask("GET", "/v1/hunts/fair");
+    return treasures[0].radius === 45;
+  });
+}
+
+/** `isMissing`: the browser has no wake lock. */
+async function checkWakeLock(stage, isMissing) {
+  await stage.cluster.play(huntOf("awake"));
+  const context = await stage.screen();
+  // Headless Chromium has no display and never hides a page. Each request is refused after it is recorded.
+  await context.addInitScript((isMissing) => {
+    if (location.protocol !== "https:") return;
+    window.requests = [];
+    if (isMissing) delete Navigator.prototype.wakeLock;
+    else navigator.wakeLock.request = (type) => Promise.reject(new Error(`refusal ${window.requests.push(type)}`));
+  }, isMissing);
+  const page = await visit(stage, context, "/screen/awake");
+  await page.getByRole("heading", { name: "Harbour Night" }).waitFor();
+  const requestsAfter = (hidden) => setHidden(page, hidden).then(() => page.evaluate(() => window.requests));
+  assert.deepEqual(await requestsAfter(true), isMissing ? [] : ["screen"]);
+  assert.deepEqual(await requestsAfter(false), isMissing ? [] : ["screen", "screen"]);
+}
+
 export const tests = {
   async "a screen that is denied the finds asks again only for a new version"(stage) {
     const [home] = stage.cluster.nodes;
@@ -74,29 +116,7 @@ export const tests = {
     await screen.locator(".finds").getByText("Ben").waitFor();
   },
 
-  async "a screen keeps its display on, and works where it may not"(stage) {
-    await stage.cluster.play(huntOf("awake"));
-    const context = await stage.screen();
-    // Headless Chromium has no display and never hides a page. Each request is refused after it is recorded.
-    await context.addInitScript(() => {
-      if (location.protocol !== "https:") return;
-      window.requests = [];
-      if (location.search === "?missing") delete Navigator.prototype.wakeLock;
-      else navigator.wakeLock.request = (type) => Promise.reject(new Error(`refusal ${window.requests.push(type)}`));
-    });
-    for (const query of ["", "?missing"]) {
-      const page = await visit(stage, context, `/screen/awake${query}`);
-      await page.getByRole("heading", { name: "Harbour Night" }).waitFor();
-      const requestsAfter = (hidden) =>
-        page.evaluate((value) => {
-          Object.defineProperty(document, "hidden", { value, configurable: true });
-          document.dispatchEvent(new Event("visibilitychange"));
-          return window.requests;
-        }, hidden);
-      assert.deepEqual(await requestsAfter(true), query ? [] : ["screen"]);
-      assert.deepEqual(await requestsAfter(false), query ? [] : ["screen", "screen"]);
-    }
-  },
+  "a screen keeps its display on, and works where it may not": (stage) => checkWakeLock(stage, false),
 
   async "a screen shows finds, points and winners, and outlives its node"(stage) {
     const [first, , last] = stage.cluster.nodes;
@@ -131,7 +151,7 @@ export const tests = {
     await showsQrCodeOf(page, `${last.url}/play/fair`);
   },
 
-  async "the organiser interrupts, corrects and bans"(stage) {
+  async "the organiser interrupts, corrects, bans and edits"(stage) {
     const [first, second] = stage.cluster.nodes;
     await open(stage);
     const screen = await (await stage.screen()).newPage();
@@ -180,30 +200,7 @@ export const tests = {
     await screen.locator(".board").getByText("Yusuf").waitFor({ state: "detached" });
     await stage.accessible(page);
     await stage.picture(page, "admin-player");
-  },
-
-  async "the editor shows faults at their lines, and what changes"(stage) {
-    const [first, second] = stage.cluster.nodes;
-    await stage.cluster.play(HUNT);
-    const page = await visitAdmin(stage, "/", { node: second });
-    await page.locator(`a[href="#/edit/fair"]`).first().click();
-    await page.getByRole("link", { name: "Advanced" }).click();
-    const file = page.getByLabel("Hunt file");
-    await page.getByText("No changes.").waitFor();
-    const text = await file.inputValue();
-    await file.fill(text.replace("radius: 10", "radius: 0"));
-    await page.getByRole("button", { name: "Line" }).first().click();
-    await page.locator(".gutter .bad").waitFor();
-    await file.fill(text.replace("radius: 10", "radius: 45"));
-    await page.getByText("10 → 45").waitFor();
-    await stage.accessible(page);
-    await stage.picture(page, "admin-edit");
-    await page.getByRole("button", { name: "Publish" }).click();
-    await page.getByText("Version").waitFor();
-    await waitUntil("the radius at another node", async () => {
-      const { treasures } = await first.ask("GET", "/v1/hunts/fair");
-      return treasures[0].radius === 45;
-    });
+    await editRadius(stage, page);
   },
 };
 
@@ -241,4 +238,6 @@ export const longTests = {
     await admin.getByText("Keine Änderungen.").waitFor();
     assert.match(await admin.getByLabel("Datei der Schatzsuche").inputValue(), /points: 12000, supply: 25000/);
   },
+
+  "a screen works in a browser without a wake lock": (stage) => checkWakeLock(stage, true),
 };

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
 import { assertFits, teamHunt } from "./harness/screen_steps.js";
-import { huntOf, press, visit, visitAdmin } from "./harness/steps.js";
+import { huntOf, press, visit } from "./harness/steps.js";
 
 /** Gives a team points, and a time by the organiser's repair. */
 async function scoreAndTime({ node, path }, points, seconds) {
@@ -27,6 +27,14 @@ async function shows(page, selector, expected) {
   );
 }
 
+/** The screen as /admin opens it, in a tab that has the admin token. */
+async function signedInScreen(stage, path) {
+  const context = await stage.screen();
+  const signIn = (token) => location.protocol === "https:" && sessionStorage.setItem("cairn-admin-token", token);
+  await context.addInitScript(signIn, stage.cluster.token);
+  return visit(stage, context, path);
+}
+
 export const singleNode = true;
 
 export const tests = {
@@ -46,7 +54,7 @@ export const tests = {
     await addTeam("Bears", "d1");
     hunt.divisions.pop();
     await stage.cluster.play(hunt);
-    const screen = await visitAdmin(stage, "/hunt/timed/lobby");
+    const screen = await signedInScreen(stage, "/screen/timed#j=TENT");
     await screen.locator(".board").waitFor();
     await shows(screen, ".heading button", ["All teams", "Class 6A", "<b>6B</b>"]);
     await screen.locator("[aria-current=true]", { hasText: "Class 6A" }).waitFor();
@@ -94,7 +102,7 @@ export const tests = {
     const names = Array.from({ length: 60 }, (_, at) => `Die unglaublich schnellen Wühlmäuse ${1001 + at}`);
     const teams = await Promise.all(names.map((name) => addTeam(name)));
     await teams[0].node.ask("PUT", "/v1/hunts/sixty/message", { text: "Um 12 Uhr gibt es am Haupteingang Eis." });
-    const screen = await visitAdmin(stage, "/hunt/sixty/lobby");
+    const screen = await signedInScreen(stage, "/screen/sixty#j=MNWT43Y9T9WX");
     await screen.locator(".tiles li").nth(59).waitFor();
     await assertFits(screen);
 

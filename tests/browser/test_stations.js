@@ -7,6 +7,7 @@ import { waitUntil } from "./harness/nodes.js";
 import { ANIMATIONS, drawing, gpsPhoto, hasMetadata } from "./harness/photos.js";
 import { show, stationOf } from "./harness/play_steps.js";
 import { servePlain } from "./harness/proxies.js";
+import { sharedOrganiser } from "./harness/shared_tabs.js";
 import { goTo, inviteOrganiser, press, scoreIs, visitAdmin, visitOrganiser } from "./harness/steps.js";
 import { publishNew } from "./harness/template_steps.js";
 
@@ -34,10 +35,11 @@ const huntOf = (hunt, more) => ({
   ...more,
 });
 
-/** Publishes a hunt, and opens it in the editor with its organiser's link. */
-async function edit(stage, id, more, options = DESK) {
+/** Publishes a hunt, and opens it in the editor with its organiser's link. With `options`, it gets a profile of its own. */
+async function edit(stage, id, more, options) {
   await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/${id}`, huntOf(id, more));
-  const page = await visitOrganiser(stage, await inviteOrganiser(stage, id), { route: `/edit/${id}`, ...options });
+  const open = options ? visitOrganiser : sharedOrganiser;
+  const page = await open(stage, await inviteOrganiser(stage, id), { route: `/edit/${id}`, ...(options ?? DESK) });
   await page.locator(".station").first().waitFor();
   return page;
 }
@@ -519,7 +521,7 @@ export const longTests = {
       ...files.map(({ sha }, i) => ({ id: `s${i}`, code: `CODE${i}XXXXXXXX`, points: 1, picture: sha })),
     ];
     const large = Array.from({ length: 16 }, filler);
-    const page = await edit(stage, "quota", { treasures: stations(large) });
+    const page = await edit(stage, "quota", { treasures: stations(large) }, DESK);
     await upload(stage.cluster, "quota", ...large);
     const photo = await gpsPhoto(page, { width: 400, height: 300 });
     await openCard(page, "Cellar");
@@ -535,7 +537,7 @@ export const longTests = {
     );
 
     const many = Array.from({ length: 256 }, (_, i) => pictureOf(Buffer.from([i])));
-    const other = await edit(stage, "count", { treasures: stations(many) });
+    const other = await edit(stage, "count", { treasures: stations(many) }, DESK);
     await openCard(other, "Cellar");
     await fileInput(other).setInputFiles(photo);
     await told(other, "at most 256 pictures");
@@ -553,7 +555,7 @@ export const longTests = {
       CELLAR,
       { ...some("x", 1)[0], requires },
     ];
-    const page = await edit(stage, "caps", { treasures });
+    const page = await edit(stage, "caps", { treasures }, DESK);
     await openCard(page, "Station 1");
     assert.equal(await page.getByLabel("Alternatives").locator("option").innerText(), "No station to add");
     await openCard(page, "Station 82");
@@ -565,7 +567,7 @@ export const longTests = {
   },
 
   async "the browser's store of pictures is bounded, and a browser without one still publishes them"(stage) {
-    const page = await edit(stage, "stored");
+    const page = await edit(stage, "stored", {}, DESK);
     const kept = await page.evaluate(async () => {
       const { draftSizes, storeDrafts } = await import("/pages/picture-drafts.js");
       localStorage.setItem("cairn-admin-draft-other", JSON.stringify({ base: "", text: "b".repeat(64) }));
@@ -619,7 +621,7 @@ export const longTests = {
     const treasures = Array.from({ length: 1023 }, (_, i) => {
       return { id: `s${i}`, at: { lat: 45.7 + (i % 32) / 1000, lon: 4.8 + (i >> 5) / 1000 }, radius: 30, points: 1 };
     });
-    const page = await edit(stage, "many", { treasures });
+    const page = await edit(stage, "many", { treasures }, DESK);
     await press(page, "Add a station");
     await told(page, "at most 1,024 stations");
     assert.ok(await page.getByRole("button", { name: "Duplicate station" }).isDisabled());

@@ -6,6 +6,7 @@ import { cairnctl, cardLinkOf } from "./harness/cairnctl.js";
 import { assertSameExport, codeHunt, Crowd, downloadWorkbook, fits, phoneAt } from "./harness/finale_steps.js";
 import { waitUntil } from "./harness/nodes.js";
 import { assertPrints } from "./harness/printing.js";
+import { ON_PHONE, sharedOrganiser } from "./harness/shared_tabs.js";
 import { goTo, inviteOrganiser, Player, press, said } from "./harness/steps.js";
 
 const MINUTE_MS = 60_000;
@@ -52,6 +53,9 @@ async function reads(locator, pattern) {
   );
 }
 
+const organiserAt = async (stage, hunt, route) =>
+  sharedOrganiser(stage, await inviteOrganiser(stage, hunt), { route, ...ON_PHONE, ...PHONE });
+
 async function look(stage, page, name) {
   assert.ok(await fits(page), `${name} is too wide`);
   assert.ok(await dialogOf(page).evaluateAll((all) => all.every((one) => one.scrollWidth <= one.clientWidth)), name);
@@ -77,7 +81,7 @@ export const tests = {
     const owls = await add("Owls", { division: "depot", finds: ["go", "hill"], startedMin: 20 });
     await add("Hares", { division: "sales", finds: ["go", "pond"], startedMin: 91 });
     await add("Bees");
-    const page = await phoneAt(stage, await inviteOrganiser(stage, "forest"), "/hunt/forest", PHONE);
+    const page = await organiserAt(stage, "forest", "/hunt/forest");
     await reads(rowOf(page, "Foxes"), /finished start missing 150 points no time =Sales, North: rank 1 · 2 of 2 found/);
     await reads(
       rowOf(page, "Owls"),
@@ -125,14 +129,14 @@ export const tests = {
     await finish.fill(localText(Date.now() + 60 * MINUTE_MS));
     await press(page, "Save");
     await page.getByRole("alert").getByText("neither can be in the future").waitFor();
-    await page.clock.setFixedTime(Date.now() + 60 * MINUTE_MS);
+    await page.evaluate((ms) => (Date.now = () => ms), Date.now() + 60 * MINUTE_MS);
     await press(page, "Now: Finish");
     await dialogOf(page)
       .getByText(/^Time: 2\d:\d\d,/)
       .waitFor();
     await press(page, "Save");
     await said(page, /The time is now 2\d:\d\d/);
-    await page.clock.setSystemTime(Date.now());
+    await page.evaluate(() => (Date.now = () => new Date().getTime()));
 
     await goTo(page, "/hunt/forest/winners");
     await reads(rowOf(page, "Owls"), /2 Owls 1,100 points 2\d:\d\d Depot: rank 2$/);
@@ -178,7 +182,7 @@ export const tests = {
     await addTeam(home, "gone", "Hares", { finds: ["go", "hill"] });
     const isGone = ({ supply_left }) => supply_left === 0;
     await waitUntil("the award", async () => (await home.ask("GET", owls.path)).open.some(isGone));
-    const page = await phoneAt(stage, await inviteOrganiser(stage, "gone"), "/hunt/gone", PHONE);
+    const page = await organiserAt(stage, "gone", "/hunt/gone");
     await reads(rowOf(page, "Owls"), /Looking for: Hill$/);
     await reads(rowOf(page, "Hares"), /Looking for: Hut$/);
   },
@@ -194,7 +198,7 @@ export const tests = {
     assert.equal(await owls.claim({ treasure: "home", answer: "oak" }), "found");
     const earlier = Date.now() - MINUTE_MS;
     await home.ask("PUT", `${hares.path}/timer`, { finish_ms: earlier });
-    const page = await phoneAt(stage, await inviteOrganiser(stage, "asked"), "/hunt/asked/stations", PHONE);
+    const page = await organiserAt(stage, "asked", "/hunt/asked/stations");
     await page.getByText("2 found").waitFor();
     await press(page, "Accept this answer: oaks");
     await dialogOf(page).getByText("the timer stops at the time that the answer arrived").waitFor();
@@ -229,7 +233,7 @@ export const tests = {
     hunt.treasures[1].window = { from: "2020-12-01T06:00:00Z" };
     await stage.cluster.play(hunt);
     await addTeam(home, "cards", "Owls", { division: "sales" });
-    const page = await phoneAt(stage, await inviteOrganiser(stage, "cards"), "/hunt/cards/invite", PHONE);
+    const page = await organiserAt(stage, "cards", "/hunt/cards/invite");
     await page.getByText("Lend a phone or tablet").tap();
     const lent = page.getByRole("textbox", { name: "Link for a lent device" });
     assert.equal(await lent.inputValue(), `${home.url}/play/cards#j=TENT&lend=1`);
