@@ -4,8 +4,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { runCairnctl } from "./harness/cairnctl.js";
-import { Cluster, waitUntil } from "./harness/nodes.js";
-import { eventually, huntOf, openTab, phoneIn, Player, said, storedMe, visit, visitAdmin } from "./harness/steps.js";
+import { Cluster as Nodes, waitUntil } from "./harness/nodes.js";
+import { eventually, huntOf, openTab, Player, said, scoreIs, visit, visitAdmin } from "./harness/steps.js";
 
 const RANGES = 8;
 
@@ -52,18 +52,12 @@ function playerIn(newPlayer, treasure, accepts) {
   });
 }
 
-async function withOutage(stage, work) {
-  const cluster = await Cluster.start({ certificate: stage.cluster.certificate, ranges: RANGES });
-  const shared = stage.cluster;
-  try {
-    await Promise.all(["n4", "n5"].map((name) => cluster.addNode(name)));
-    stage.origins.push(...cluster.nodes.map((node) => node.url));
-    stage.cluster = cluster;
-    await work(cluster, await findVictims(cluster));
-  } finally {
-    stage.cluster = shared;
-    await cluster.stop();
-  }
+export const Cluster = { start: (options) => Nodes.start({ ...options, ranges: RANGES }) };
+
+async function withOutage({ cluster, origins }, work) {
+  const added = await Promise.all(["n4", "n5"].map((name) => cluster.addNode(name)));
+  origins.push(...added.map((node) => node.url));
+  await work(cluster, await findVictims(cluster));
 }
 
 const press = (scope, name) => scope.getByRole("button", { name }).click();
@@ -139,12 +133,10 @@ export const tests = {
       const besideBen = async () =>
         (await home.ask("GET", `${ben.path}?neighbours=5`)).neighbours?.entries.map(({ name }) => name).join();
       await waitUntil("both neighbours", async () => (await besideBen()) === "Ben,Cad");
-      let phone;
-      const joinByPhone = async () => {
-        phone = (await phoneIn(stage, "frozen", "Mia", { serviceWorkers: "block" })).page;
-        return new Player(home, "frozen", (await storedMe(phone, "frozen")).player);
-      };
-      await playerIn(joinByPhone, "lighthouse", isHealthy);
+      const mia = await playerIn(() => Player.join(home, "frozen", "Mia"), "lighthouse", isHealthy);
+      const { token } = await home.ask("PUT", `${mia.path}/token`);
+      const phone = await visit(stage, await stage.profile({ serviceWorkers: "block" }), `/play/frozen#t=${token}`);
+      await scoreIs(phone, "30");
       await cluster.play(huntOf("frozen", { frozen_at: new Date(Date.now() + 1000).toISOString() }));
       const screen = await visit(stage, await stage.screen(), "/screen/frozen");
       await screen.getByText("Leaderboard frozen").waitFor();
