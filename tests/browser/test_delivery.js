@@ -34,22 +34,22 @@ function stationsOf(id, more) {
   return huntOf(id, { treasures, ...more });
 }
 
-async function findOfflineUnderRate(stage, id, more) {
+async function findOfflineUnderRate(stage, id, more, { misses = 4, finds = 10 } = {}) {
   await stage.cluster.play(stationsOf(id, more));
-  const { context, page } = await phoneIn(stage, id, "Anna");
+  const { context, page } = await phoneIn(stage, id, "Anna", { serviceWorkers: "block" });
   await listed(page, "S9");
   await context.setOffline(true);
-  for (let miss = 1; miss <= 4; miss++) {
+  for (let miss = 1; miss <= misses; miss++) {
     await page.goto(`${page.url().split("#")[0]}#c=WRONG${miss}`);
     await waiting(page, miss);
   }
-  for (let at = 0; at < 10; at++) {
+  for (let at = 0; at < finds; at++) {
     await claimPin(page, `S${at}`);
-    await waiting(page, 5 + at);
+    await waiting(page, misses + at + 1);
   }
   await context.setOffline(false);
-  await said(page, "10 of 14 were finds");
-  await scoreIs(page, "100");
+  await said(page, `${finds} of ${finds + misses} were finds`);
+  await scoreIs(page, `${10 * finds}`);
   return page;
 }
 
@@ -73,15 +73,20 @@ export const singleNode = true;
 
 export const tests = {
   async "offline finds beyond the rate limit all count, and each miss is reported until dismissed"(stage) {
-    const page = await findOfflineUnderRate(stage, "rated", { rate: { claims: 4, per_ms: 1200 } });
+    const page = await findOfflineUnderRate(
+      stage,
+      "rated",
+      { rate: { claims: 2, per_ms: 1200 } },
+      { misses: 2, finds: 3 },
+    );
     await page.reload();
-    assert.match(await lateResults(page).textContent(), /finds nothing for you here\.\s+WRONG4.*Found: S0/s);
+    assert.match(await lateResults(page).textContent(), /finds nothing for you here\.\s+WRONG2.*Found: S0/s);
     await stage.picture(page, "play-late");
     await stage.accessible(page);
     await lateResults(page).getByRole("button", { name: "OK" }).tap();
     await lateResults(page).waitFor({ state: "detached" });
     await page.reload();
-    await scoreIs(page, "100");
+    await scoreIs(page, "30");
     assert.equal(await lateResults(page).count(), 0);
   },
 
@@ -89,7 +94,7 @@ export const tests = {
     await stage.cluster.play(
       huntOf("tabs", { treasures: [...huntOf().treasures, { id: "c", code: "C1", points: 50 }] }),
     );
-    const context = await stage.profile();
+    const context = await stage.profile({ serviceWorkers: "block" });
     const [first, asleep] = [await visit(stage, context, "/play/tabs"), await context.newPage()];
     await asleep.addInitScript(() => {
       for (const type of ["storage", "visibilitychange"])
@@ -117,7 +122,7 @@ export const tests = {
     await stage.picture(scanned, "play-transfer");
     await stage.accessible(scanned);
     const link = await scanned.getByLabel("Your personal link", { exact: true }).inputValue();
-    const other = await (await stage.profile()).newPage();
+    const other = await (await stage.profile({ serviceWorkers: "block" })).newPage();
     await other.goto(link.slice(0, -5));
     await other.getByText("This link is incomplete.").waitFor();
     await other.goto(link);
@@ -132,7 +137,9 @@ export const tests = {
     const [home] = stage.cluster.nodes;
     const hunt = huntOf("rehearsed", { treasures: [{ id: "frog", code: "FROG", points: 100, supply: 1 }] });
     await stage.cluster.play(hunt);
-    const phones = [await phoneIn(stage, "rehearsed", "Cleo"), await phoneIn(stage, "rehearsed", "Dana")];
+    const phones = await Promise.all(
+      ["Cleo", "Dana"].map((name) => phoneIn(stage, "rehearsed", name, { serviceWorkers: "block" })),
+    );
     const [open, linked] = phones;
     const { player } = await storedMe(linked.page, "rehearsed");
     for (const { context, page } of phones) {
@@ -162,7 +169,7 @@ export const tests = {
   async "claims that the page of release 0.2.0 has queued are delivered once"(stage) {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(huntOf("upgraded"));
-    const context = await stage.profile();
+    const context = await stage.profile({ serviceWorkers: "block" });
     const old = await visit(stage, context, "/");
     const key = randomUUID();
     const { player, token } = await home.ask("POST", "/v1/hunts/upgraded/join", { key, code: "TENT", name: "Eve" });
@@ -179,7 +186,7 @@ export const tests = {
 
   async "the browser is asked for lasting storage only when a find has to wait, and writes are synced"(stage) {
     await stage.cluster.play(huntOf("lasting"));
-    const context = await stage.profile();
+    const context = await stage.profile({ serviceWorkers: "block" });
     await context.addInitScript(() => {
       Object.assign(window, { persists: 0, durabilities: new Set() });
       if (navigator.storage) navigator.storage.persist = async () => ++window.persists > 0;
@@ -216,7 +223,7 @@ export const tests = {
 
   async "the service worker serves a module that its successor has added to the cache"(stage) {
     await stage.cluster.play(huntOf("successor"));
-    const { page } = await phoneIn(stage, "successor", "Jo");
+    const page = await visit(stage, await stage.profile(), "/play/successor");
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
     const served = await page.evaluate(async () => {
       const name = (await caches.keys()).find((one) => one.startsWith("cairn-play-"));

@@ -26,8 +26,8 @@ function storage(page) {
 }
 
 /** A phone whose player has one find with its receipt. `joins` counts the phone's join requests from then on. */
-async function play(stage, hunt, name) {
-  const context = await stage.profile();
+async function play(stage, hunt, name, options) {
+  const context = await stage.profile(options);
   const page = await visit(stage, context, `/play/${hunt}`);
   await join(page, name, "TENT");
   await claimPin(page, "Crane");
@@ -59,8 +59,8 @@ export const tests = {
   async "an erased player is forgotten by an open page, and by one that is opened later"(stage) {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(huntOf("erased"));
-    const open = await play(stage, "erased", "Annabel");
-    const closed = await play(stage, "erased", "Benedikt");
+    const open = await play(stage, "erased", "Annabel", { serviceWorkers: "block" });
+    const closed = await play(stage, "erased", "Benedikt", { serviceWorkers: "block" });
     assert.match(await open.page.locator(".score").textContent(), /^1 point$/);
     await stage.picture(open.page, "play-one-point");
     await queueFind(closed);

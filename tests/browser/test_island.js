@@ -48,7 +48,7 @@ export const singleNode = true;
 
 export const tests = {
   async "the sample hunt can be played to its farewell on a phone"(stage) {
-    await playToTheEnd(stage, await stage.profile({ permissions: [] }), "island-phone", "tap");
+    await playToTheEnd(stage, await stage.profile({ permissions: [], serviceWorkers: "block" }), "island-phone", "tap");
   },
 };
 

@@ -146,8 +146,8 @@ export const tests = {
     await stage.cluster.play(park("guided", { map: { ...PARK_PLAN, tiles: true } })); // these nodes have no tile server
     await upload(stage.cluster, "guided", PLAN);
     const context = await stage.profile({ serviceWorkers: "block" });
-    const requests = recordRequests(context);
     const page = await visit(stage, context, "/play/guided");
+    const requests = recordRequests(page);
     await join(page, "Anna", "TENT");
     await rowOf(page, "The old well").getByText("200 m").waitFor();
     assert.equal(await mainButton(page).innerText(), "The old well");
@@ -196,6 +196,7 @@ export const tests = {
     await press(page, "I am here");
     await said(page, `Found: ${MARKUP}`);
     assert.equal(requests.filter((request) => /52\.5/.test(request)).length, 1);
+    page.removeAllListeners("request"); // a load that nobody watches is cheaper
     await page.reload();
     await openTab(page, "Map");
     const found = page.locator(".map-mark.is-found", { hasText: "Oak" });
@@ -220,7 +221,10 @@ export const tests = {
       ],
     };
     await stage.cluster.play(huntOf("tapped", { treasures, map }));
-    const { page, celebrations } = await celebratingPhone(stage, "tapped", { reducedMotion: "no-preference" });
+    const { page, celebrations } = await celebratingPhone(stage, "tapped", {
+      reducedMotion: "no-preference",
+      serviceWorkers: "block",
+    });
     await openTab(page, "Map");
     await canvasOf(page).press("Enter");
     await press(page, "Search here");

@@ -152,7 +152,7 @@ export const tests = {
     await cluster.play(rally("day"));
     const teams = [];
     for (const name of ["Owls", "Foxes", "Bears", "Hares", "Wolves"]) teams.push(await addTeam(stage, "day", name));
-    const owls = await phoneOf(stage, "day", teams[0], { reducedMotion: "no-preference" });
+    const owls = await phoneOf(stage, "day", teams[0], { reducedMotion: "no-preference", serviceWorkers: "block" });
     const foxes = await phoneOf(stage, "day", teams[1], { node: doomed });
     const [motion, stillness] = [await recordMotion(owls), await recordMotion(foxes)];
     await playToTheEnd(owls, async (name, ...moves) => {
@@ -206,10 +206,6 @@ export const tests = {
       const award = await showResult(foxes);
       assert.deepEqual(await award.locator("p").allTextContents(), ["1 of 4 solved", "Rank 4 of 5"]);
       await look(stage, foxes, "result-rosette");
-      const hares = await open(await stage.profile(), `${home.url}/play/day#t=${teams[3].token}`);
-      await hares.locator(".finish").waitFor();
-      assert.equal(await (await showResult(hares)).locator(".medal").getAttribute("class"), "medal bronze");
-      await hares.close();
       assert.equal(await foxes.getByRole("button", { name: "Solutions" }).count(), 0);
       assert.equal(await askForSolutions(foxes, "day", teams[1]), 403);
       await cluster.play(rally("day", { closes_at, solutions: instance }));
@@ -354,7 +350,7 @@ export const tests = {
     const lost = await addTeam(stage, "kept", "Owls");
     const card = await home.ask("PUT", `/v1/hunts/kept/players/${lost.player}/token`);
     const [url, link] = [`${home.url}/play/kept`, `#t=${card.token}&e=${card.code}`];
-    const page = await phoneOf(stage, "kept", { token: link.slice(3) });
+    const page = await phoneOf(stage, "kept", { token: link.slice(3) }, { serviceWorkers: "block" });
     await scan(page, "OAK4K7QX");
     await answer(stationOf(page, OAK.title), "beech");
     await page.getByText("Not quite.").waitFor();
@@ -379,7 +375,7 @@ export const tests = {
     await page.waitForURL(url);
     assert.equal((await storedMe(page, "kept")).token, token);
 
-    const other = await visit(stage, await stage.profile(), `/play/kept#t=${card.token}`);
+    const other = await visit(stage, await stage.profile({ serviceWorkers: "block" }), `/play/kept#t=${card.token}`);
     await other.locator(".said.alarm").getByRole("status").getByText("This card or link no longer works.").waitFor();
     await other.getByRole("heading", { name: "Scan your card" }).waitFor();
     await look(stage, other, "scan-your-card");
@@ -444,5 +440,17 @@ export const longTests = {
     }
     await eventually(page, page.getByText("Right!"));
     await eventually(page, page.locator(".play", { hasNotText: "The server has a problem." }));
+  },
+
+  async "a phone that is first opened after the end shows the third team's medal"(stage) {
+    const [home] = stage.cluster.nodes;
+    await stage.cluster.play(rally("third"));
+    const teams = await Promise.all(["Owls", "Bears", "Hares"].map((name) => addTeam(stage, "third", name)));
+    for (const [at, { player }] of teams.entries())
+      await home.ask("PUT", `/v1/hunts/third/players/${player}/adjustments/bonus`, { points: 15 - 3 * at });
+    await stage.cluster.play(rally("third", { closes_at: now() }));
+    const hares = await visit(stage, await stage.profile(), `/play/third#t=${teams[2].token}`);
+    await hares.locator(".finish").waitFor();
+    assert.equal(await (await showResult(hares)).locator(".medal").getAttribute("class"), "medal bronze");
   },
 };

@@ -108,9 +108,9 @@ export const tests = {
     // A check without a response, as while a range is down, holds the next team up once, and not for each node.
     await page.close();
     const other = await stage.profile({ serviceWorkers: "block" });
+    const third = await visit(stage, other, "/play/twins#j=TENT");
     let checks = 0;
     await other.route("**/name-check", () => checks++);
-    const third = await visit(stage, other, "/play/twins#j=TENT");
     await third.getByLabel("Team name").fill("Foxes");
     await press(third, "Start");
     await third.locator(".team").getByText("Foxes", { exact: true }).waitFor();
@@ -149,7 +149,7 @@ export const tests = {
 
   async "each hunt is an app of its own, and on an iPhone's home screen it takes the player's link"(stage) {
     await stage.cluster.play(huntOf("app", { title: 'Night "run" <b>' }));
-    const { context, page } = await phoneIn(stage, "app", "Anna");
+    const { context, page } = await phoneIn(stage, "app", "Anna", { serviceWorkers: "block" });
     const { url, errors, data } = await (await context.newCDPSession(page)).send("Page.getAppManifest");
     const manifest = JSON.parse(data);
     assert.deepEqual([errors, manifest.name, manifest.display], [[], 'Night "run" <b>', "standalone"]);
@@ -161,7 +161,7 @@ export const tests = {
     for (const { src, sizes } of manifest.icons)
       assert.equal(await page.evaluate(sizeOf, new URL(src, url).href), sizes);
 
-    const app = await stage.profile();
+    const app = await stage.profile({ serviceWorkers: "block" });
     await app.addInitScript("navigator.standalone = true");
     const installed = await visit(stage, app, "/play/app");
     await installed.getByLabel("Your personal link").fill(page.url());
@@ -175,7 +175,7 @@ export const tests = {
   },
 
   async "a browser that is too old is told so"(stage) {
-    const context = await stage.profile();
+    const context = await stage.profile({ serviceWorkers: "block" });
     await context.addInitScript("delete Object.hasOwn");
     const page = await visit(stage, context, "/play/any");
     await page.getByText("This browser is too old").waitFor();

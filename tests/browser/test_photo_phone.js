@@ -74,15 +74,13 @@ export const tests = {
     const cellar = { id: "cellar", code: "W3HJD9TNCF", requires: ["oak"], points: 8 };
     await play(stage, "offline", [OAK, ELM, GATE, cellar]);
     const { context, page } = await phoneIn(stage, "offline", "Anna");
-    const uploads = uploadsOf(context);
+    await shows(await show(stationOf(page, "Oak")), "Take a photo");
     await waitUntil("the photo code", async () => (await cachedPaths(page)).includes("/pages/words/photo-en.js"));
     await waitUntil("the worker", () => page.evaluate(() => navigator.serviceWorker.controller !== null));
     await context.setOffline(true);
-    await page.reload();
     await sendPhoto(stationOf(page, "Oak"), await small(page, 1));
-    await page.reload();
-    await waiting(page, 1); // the camera's shot has needed no second confirmation
     const second = await visit(stage, context, "/play/offline");
+    await waiting(second, 1); // the camera's shot has needed no second confirmation
     await sendPhoto(stationOf(second, "Elm"), await small(page, 2));
     await sendCode(second, GATE.code);
     await said(second, "Saved.");
@@ -94,6 +92,7 @@ export const tests = {
     await stage.accessible(page);
     await stage.picture(page, "photo-waiting");
 
+    const uploads = uploadsOf(context);
     await context.setOffline(false);
     for (const tab of [page, second]) {
       const link = { offline: false, latency: 50, downloadThroughput: 12500, uploadThroughput: 12500 };
@@ -154,11 +153,11 @@ export const tests = {
 
   async "only the sending phone shows its photo with the decision, until it is replaced or its days end"(stage) {
     await play(stage, "kept", [OAK, ELM], { look: { teams: true }, photo_days: 7 });
-    const context = await stage.profile();
+    const context = await stage.profile({ serviceWorkers: "block" });
     const page = await visit(stage, context, "/play/kept#j=TENT");
     await join(page, "Owls", undefined, { name: "Team name", start: "Start" });
     const { token } = await storedMe(page, "kept");
-    const mate = await visit(stage, await stage.profile(), `/play/kept#t=${token}`);
+    const mate = await visit(stage, await stage.profile({ serviceWorkers: "block" }), `/play/kept#t=${token}`);
     await sendPhoto(stationOf(page, "Oak"), await small(page));
     await scoreIs(page, "1");
     // The reply to the second claim is lost, so the phone learns of the rejection before it learns of the find.
@@ -324,7 +323,7 @@ export const tests = {
 
   async "the 51st waiting photo is refused but not lost, and an erasure deletes them all"(stage) {
     await play(stage, "many", [OAK, ELM]);
-    const { context, page } = await phoneIn(stage, "many", "Anna");
+    const { context, page } = await phoneIn(stage, "many", "Anna", { serviceWorkers: "block" });
     const [oak, elm] = [stationOf(page, "Oak"), stationOf(page, "Elm")];
     await shows(await show(oak), "Take a photo");
     await context.setOffline(true);

@@ -147,7 +147,7 @@ export const tests = {
   async "a flat hunt is played on its plan, by touch or by the list, in German, without storage"(stage) {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(QUAY);
-    const context = await stage.profile({ locale: "de-DE" });
+    const context = await stage.profile({ locale: "de-DE", serviceWorkers: "block" });
     const page = await context.newPage();
     await page.goto(`${home.url}/play/quay`);
     await join(page, "Ben", "ANKER", GERMAN);
@@ -187,7 +187,7 @@ export const tests = {
   async "a card's code is scanned before joining, another one is typed, and a pause loses nothing"(stage) {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(QUAY);
-    const page = await (await stage.profile()).newPage();
+    const page = await (await stage.profile({ serviceWorkers: "block" })).newPage();
     await page.goto(`${home.url}/play/quay#c=K7QXM2PLRA`);
     await join(page, "Dana", "anker");
     await said(page, "Found: Cellar. 50 points!");
@@ -233,7 +233,7 @@ export const tests = {
   async "a link of the organiser's takes a player to another phone, and the old one is out"(stage) {
     const [home, other] = stage.cluster.nodes;
     await stage.cluster.play(PARK);
-    const old = await (await stage.profile()).newPage();
+    const old = await (await stage.profile({ serviceWorkers: "block" })).newPage();
     await old.goto(`${home.url}/play/park`);
     await join(old, "Cleo", "hafen");
     await press(await show(stationOf(old, "Fountain")), "I am here");
@@ -242,7 +242,7 @@ export const tests = {
     const { player } = await old.evaluate(() => JSON.parse(localStorage.getItem("cairn-play-park-me")));
     await old.context().setOffline(true); // or a poll might notice the new token first
     const { token } = await home.ask("PUT", `/v1/hunts/park/players/${player}/token`);
-    const fresh = await (await stage.profile()).newPage();
+    const fresh = await (await stage.profile({ serviceWorkers: "block" })).newPage();
     const held = new Promise((resolve) => void fresh.route(/consistent=true/, resolve, { times: 1 }));
     await fresh.goto(`${other.url}/play/park#t=${token}`);
     // The link stays in the address while it is checked, so that a reload does not lose it.

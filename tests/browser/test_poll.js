@@ -27,12 +27,12 @@ const problem = (status, code) => (route) =>
 async function watchedPhone(stage, hunt) {
   const context = await stage.profile();
   await context.addInitScript("delete Navigator.prototype.serviceWorker"); // its requests would bypass the routes
+  const page = await visit(stage, context, `/play/${hunt}`);
   const asked = [];
   context.on("request", (request) => {
     const { pathname, search } = new URL(request.url());
     if (pathname.startsWith("/v1/") && !pathname.endsWith("/proof")) asked.push(pathname + search);
   });
-  const page = await visit(stage, context, `/play/${hunt}`);
   await join(page, "Anna", "TENT");
   return { context, page, asked };
 }
@@ -45,10 +45,10 @@ async function pollTimes(page, times) {
 export const singleNode = true;
 
 export const tests = {
-  async "a poll is one request, and brings the message and the neighbours"(stage) {
+  async "a poll is one request, and brings the neighbours and the message, which also arrives without a leader"(stage) {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(huntOf("polled"));
-    const { page, asked } = await watchedPhone(stage, "polled");
+    const { context, page, asked } = await watchedPhone(stage, "polled");
     await claimPin(page, "Crane");
     await said(page, "Found: Crane.");
     await scoreIs(page, "1");
@@ -61,6 +61,11 @@ export const tests = {
     await eventually(page, page.locator(".neighbours li", { hasText: "Ben" }).getByText("30"));
     const { player } = await storedMe(page, "polled");
     assert.deepEqual([...new Set(asked)], [`/v1/hunts/polled/players/${player}?info=true&neighbours=5`]);
+
+    await context.route(POLL, problem(503, "no_leader"));
+    await Promise.all([page.waitForResponse((one) => one.status() === 503), poll(page)]);
+    await home.ask("PUT", "/v1/hunts/polled/message", { text: "Storm ahead" });
+    await eventually(page, page.getByRole("alert").getByText("Storm ahead"));
   },
 
   async "below the top 1000 the neighbours are fetched only on request, and expire"(stage) {
@@ -102,13 +107,5 @@ export const tests = {
     await page.clock.fastForward(60000);
     await button.waitFor();
     assert.equal(asked.slice(before).filter((path) => AROUND.test(path)).length, 0);
-  },
-
-  async "a message arrives although the player's range has no leader"(stage) {
-    await stage.cluster.play(huntOf("leaderless"));
-    const { context, page } = await watchedPhone(stage, "leaderless");
-    await context.route(POLL, problem(503, "no_leader"));
-    await stage.cluster.nodes[0].ask("PUT", "/v1/hunts/leaderless/message", { text: "Rain ahead" });
-    await eventually(page, page.getByRole("alert").getByText("Rain ahead"));
   },
 };

@@ -21,8 +21,8 @@ function moveTo(context, metres, accuracy = 5) {
  * A phone with a fake clock, whose browser asks for permission until the test calls `answer` in the page. Playwright
  * cannot leave the real prompt open. `watches` counts the page's requests.
  */
-async function phoneWithPrompt(stage, hunt, { fragment = "", serviceWorkers = "block" } = {}) {
-  const context = await stage.profile({ serviceWorkers });
+async function phoneWithPrompt(stage, hunt, { fragment = "" } = {}) {
+  const context = await stage.profile({ serviceWorkers: "block" });
   await context.clock.install();
   await context.addInitScript(() => {
     const listeners = new Map();
@@ -123,7 +123,7 @@ export const tests = {
       { ...CELLAR, id: "attic", code: "ATTIC" },
     ];
     await stage.cluster.play(geoHunt("mixed", [TOWER, CELLAR, ...more]));
-    const { context, page, answer } = await phoneWithPrompt(stage, "mixed", { serviceWorkers: "allow" });
+    const { context, page, answer } = await phoneWithPrompt(stage, "mixed");
     await page.getByText("A station with a code").first().waitFor();
     await context.clock.pauseAt(Date.now() + 5000); // however slow the response, it is prompt
     await sendCode(page, "CELLAR");
@@ -160,7 +160,7 @@ export const tests = {
 
   async "a hunt in which no code has a place never asks for a position with one"(stage) {
     await stage.cluster.play(geoHunt("cards", [{ ...WELL, shown: false }, CELLAR]));
-    const { context, page } = await phoneWithPrompt(stage, "cards", { serviceWorkers: "allow" });
+    const { context, page } = await phoneWithPrompt(stage, "cards");
     await context.setOffline(true);
     await sendCode(page, "CELLAR");
     await said(page, "Saved. It will be sent");

@@ -41,6 +41,12 @@ const WORKBOOK = [
   ["Note", "Which note follows C?", "C#", "", "", "", "", "", "", OTHER_AFTER, 10],
   ["Planet", "Which planet is the largest?", "Jupiter", "Mars", "Jupiter", "Venus", "", "", "", "", 10],
 ];
+/** What the importer makes of it. */
+const STATIONS = [
+  { answers: ["50"], match: "auto", tips: [{ text: TIP, cost: 3 }, { text: SECOND_TIP }], after: AFTER },
+  { answers: ["C#"], match: "auto", after: OTHER_AFTER },
+  { answers: ["Jupiter"], choices: ["Mars", "Jupiter", "Venus"], tries: 1 },
+].map((keys, at) => ({ id: `q${at}`, title: WORKBOOK[at + 1][0], question: WORKBOOK[at + 1][1], points: 10, ...keys }));
 
 const TREES = {
   id: "trees",
@@ -87,14 +93,26 @@ async function publishWorkbook(stage, hunt) {
   });
 }
 
-/** A phone, and a function that resolves to all that the API has sent it so far. */
+/** A phone, and a function that resolves to all that the API has sent it since its last load. */
 async function tappedPhone(stage, path) {
   const context = await stage.profile({ serviceWorkers: "block" });
-  const bodies = [];
-  context.on("response", (response) => {
-    if (response.url().includes("/v1/")) bodies.push(response.text().catch(() => ""));
+  await context.addInitScript(() => {
+    const { fetch } = window;
+    window.bodies = [];
+    window.fetch = async (...request) => {
+      const response = await fetch(...request);
+      if (response.url.includes("/v1/"))
+        window.bodies.push(
+          response
+            .clone()
+            .text()
+            .catch(() => ""),
+        );
+      return response;
+    };
   });
-  return { page: await visit(stage, context, path), heard: async () => (await Promise.all(bodies)).join("\n") };
+  const page = await visit(stage, context, path);
+  return { page, heard: () => page.evaluate(async () => (await Promise.all(window.bodies)).join("\n")) };
 }
 
 /** As in proto/answer_code.h, for an answer of ASCII letters. */
@@ -140,81 +158,84 @@ async function solveSlope(phone) {
   await said(phone, "Found: Slope. 7 points!");
 }
 
+/** `file` has the stations of WORKBOOK. */
+async function playQuiz(stage, file) {
+  const planet = file.treasures.find(({ title }) => title === "Planet");
+  const bonus = { id: "bonus", title: "Bonus", question: "Who?", answers: ["Ada"], points: 1, requires: [planet.id] };
+  await stage.cluster.play({ ...file, treasures: [...file.treasures, bonus] });
+  const first = await tappedPhone(stage, "/play/quiz");
+  const { page } = first;
+  await join(page, "Foxes", file.join.open ? undefined : file.join.code);
+  const second = await tappedPhone(stage, `/play/quiz#t=${(await storedMe(page, "quiz")).token}`);
+  const assertUntold = async (...secrets) => {
+    for (const { heard } of [first, second]) {
+      // Counters are quoted numbers too, and may reach 50.
+      const text = (await heard()).replace(/"(seq|last_seq|log_index)":"\d+"/g, "");
+      assert.match(text, /How many states/);
+      for (const secret of ['"answers"', '"50"', "C#", SECOND_TIP, ...secrets]) {
+        const at = text.indexOf(secret);
+        assert.ok(at < 0, `a response has ${secret}: ${text.slice(Math.max(0, at - 80), at + 80)}`);
+      }
+    }
+  };
+
+  await miss(stationOf(page, "States"), "5.0");
+  await miss(stationOf(page, "Note"), "C");
+  assert.equal(await claimRaw(page, { code: codeOf(planet.id, "Jupiter") }), "nothing");
+  await openTab(page);
+  assert.deepEqual(await page.locator(".treasure .what b").allTextContents(), ["States", "Note", "Planet"]);
+  await (await show(stationOf(page, "Planet"))).getByText("1 try left").waitFor();
+  await choose(stationOf(page, "Planet"), "Mars");
+  await said(page, "Planet: that was wrong, and no tries are left.");
+  await openTab(page);
+  await rowOf(page, "Bonus").waitFor();
+  await scoreIs(page, "0");
+
+  // Both phones have been asked before either confirms.
+  const cards = [first, second].map((phone) => stationOf(phone.page, "States"));
+  for (const card of cards) await press(await show(card), "Show a tip (−3 points)");
+  await assertUntold(TIP, AFTER, OTHER_AFTER);
+  const confirms = await Promise.all(
+    cards.map((card) => card.getByRole("button", { name: "Show tip" }).elementHandle()),
+  );
+  await Promise.all(confirms.map((button) => button.evaluate((one) => one.click())));
+  for (const card of cards) await card.getByText(TIP).waitFor();
+  await assertUntold(AFTER, OTHER_AFTER);
+  await openTab(second.page);
+  await answer(cards[0], "50,0");
+  await said(page, "Found: States. 7 points!");
+  await cards[0].getByText(AFTER).waitFor();
+  await eventually(second.page, second.page.locator(".story").getByText(AFTER));
+  await assertUntold(OTHER_AFTER);
+  await answer(stationOf(page, "Note"), "c#");
+  await scoreIs(page, "17");
+  await eventually(second.page, second.page.locator(".story").getByText(OTHER_AFTER));
+  assert.equal(await second.page.locator(".story").count(), 1, "the new text replaces the last one");
+  await assertUntold();
+  assert.ok((await first.heard()).includes(TIP), "the recording has the responses");
+  // A question without the new keys is found by its code, so the code above was the right one.
+  assert.equal(await claimRaw(page, { code: codeOf("bonus", "Ada") }), "found");
+
+  const story = second.page.locator(".story");
+  await second.page.reload();
+  await story.getByText(OTHER_AFTER).waitFor();
+  await stage.accessible(second.page);
+  await press(story, "OK");
+  await second.page.reload();
+  await rowOf(second.page, "Note").waitFor();
+  assert.equal(await story.count(), 0);
+}
+
 export const singleNode = true;
 
 export const tests = {
-  async "an imported quiz is judged fairly, and no response gives away an answer, a tip or a text too early"(stage) {
-    const file = await publishWorkbook(stage, "quiz");
-    const planet = file.treasures.find(({ title }) => title === "Planet");
-    const bonus = { id: "bonus", title: "Bonus", question: "Who?", answers: ["Ada"], points: 1, requires: [planet.id] };
-    await stage.cluster.play({ ...file, treasures: [...file.treasures, bonus] });
-    const first = await tappedPhone(stage, "/play/quiz");
-    const { page } = first;
-    await join(page, "Foxes", file.join.open ? undefined : file.join.code);
-    const second = await tappedPhone(stage, `/play/quiz#t=${(await storedMe(page, "quiz")).token}`);
-    const assertUntold = async (...secrets) => {
-      for (const { heard } of [first, second]) {
-        // Counters are quoted numbers too, and may reach 50.
-        const text = (await heard()).replace(/"(seq|last_seq|log_index)":"\d+"/g, "");
-        assert.match(text, /How many states/);
-        for (const secret of ['"answers"', '"50"', "C#", SECOND_TIP, ...secrets]) {
-          const at = text.indexOf(secret);
-          assert.ok(at < 0, `a response has ${secret}: ${text.slice(Math.max(0, at - 80), at + 80)}`);
-        }
-      }
-    };
-
-    await miss(stationOf(page, "States"), "5.0");
-    await miss(stationOf(page, "Note"), "C");
-    assert.equal(await claimRaw(page, { code: codeOf(planet.id, "Jupiter") }), "nothing");
-    await openTab(page);
-    assert.deepEqual(await page.locator(".treasure .what b").allTextContents(), ["States", "Note", "Planet"]);
-    await (await show(stationOf(page, "Planet"))).getByText("1 try left").waitFor();
-    await choose(stationOf(page, "Planet"), "Mars");
-    await said(page, "Planet: that was wrong, and no tries are left.");
-    await openTab(page);
-    await rowOf(page, "Bonus").waitFor();
-    await scoreIs(page, "0");
-
-    // Both phones have been asked before either confirms.
-    const cards = [first, second].map((phone) => stationOf(phone.page, "States"));
-    for (const card of cards) await press(await show(card), "Show a tip (−3 points)");
-    await assertUntold(TIP, AFTER, OTHER_AFTER);
-    const confirms = await Promise.all(
-      cards.map((card) => card.getByRole("button", { name: "Show tip" }).elementHandle()),
-    );
-    await Promise.all(confirms.map((button) => button.evaluate((one) => one.click())));
-    for (const card of cards) await card.getByText(TIP).waitFor();
-    await assertUntold(AFTER, OTHER_AFTER);
-    await openTab(second.page);
-    await answer(cards[0], "50,0");
-    await said(page, "Found: States. 7 points!");
-    await cards[0].getByText(AFTER).waitFor();
-    await eventually(second.page, second.page.locator(".story").getByText(AFTER));
-    await assertUntold(OTHER_AFTER);
-    await answer(stationOf(page, "Note"), "c#");
-    await scoreIs(page, "17");
-    await eventually(second.page, second.page.locator(".story").getByText(OTHER_AFTER));
-    assert.equal(await second.page.locator(".story").count(), 1, "the new text replaces the last one");
-    await assertUntold();
-    assert.ok((await first.heard()).includes(TIP), "the recording has the responses");
-    // A question without the new keys is found by its code, so the code above was the right one.
-    assert.equal(await claimRaw(page, { code: codeOf("bonus", "Ada") }), "found");
-
-    const story = second.page.locator(".story");
-    await second.page.reload();
-    await story.getByText(OTHER_AFTER).waitFor();
-    await stage.accessible(second.page);
-    await press(story, "OK");
-    await second.page.reload();
-    await rowOf(second.page, "Note").waitFor();
-    assert.equal(await story.count(), 0);
-  },
+  "a quiz is judged fairly, and no response gives away an answer, a tip or a text too early": (stage) =>
+    playQuiz(stage, huntOf("quiz", { plane: "geo", treasures: STATIONS })),
 
   async "a number is asked for, and neither a word nor a repeated answer uses a try"(stage) {
     const bird = { id: "bird", title: "Bird", question: "Who sings?", answers: ["robin"], tries: 3, points: 1 };
     await stage.cluster.play(huntOf("numbers", { plane: "geo", treasures: [SLOPE, { ...bird, match: "auto" }] }));
-    const { context, page } = await phoneIn(stage, "numbers", "Mia");
+    const { context, page } = await phoneIn(stage, "numbers", "Mia", { serviceWorkers: "block" });
     const [slope, song] = [stationOf(page, "Slope"), await show(stationOf(page, "Bird"))];
     assert.equal(await song.getByLabel("Your answer").getAttribute("inputmode"), null);
     for (const text of ["wren", "Wren."]) await miss(song, text);
@@ -384,4 +405,6 @@ export const longTests = {
     await stationOf(page, "Gate").waitFor();
     assert.equal(await page.getByText("HTTPS").count(), 0);
   },
+
+  "an imported quiz is judged as fairly": async (stage) => playQuiz(stage, await publishWorkbook(stage, "quiz")),
 };

@@ -73,6 +73,7 @@ export const tests = {
 
     await answer(stationOf(page, "Un año de café"), "4");
     await said(page, "Won: Un año de café!");
+    page.removeAllListeners("request"); // a load that nobody watches is cheaper
     await page.reload();
     await openTab(page);
     assert.deepEqual(await page.locator(".is-done .what b").allTextContents(), [prize.title, ZOO.title, "Bell"]);
@@ -84,7 +85,7 @@ export const tests = {
     const route = { order: "shuffle", ahead: 2, stations: ["s1", "s2", "s3"], last: "x9" };
     const look = { farewell: "Thank you for playing" };
     await stage.cluster.play(huntOf("trail", [...[1, 2, 3].map(station), last], { route, look }));
-    const { context, page } = await phoneIn(stage, "trail", "Cleo");
+    const { context, page } = await phoneIn(stage, "trail", "Cleo", { serviceWorkers: "block" });
     await openTab(page);
     await page.getByText("2 more stations appear later.").waitFor();
     for (const done of [0, 1, 2]) {

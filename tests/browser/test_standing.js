@@ -149,7 +149,7 @@ export const tests = {
         }),
       );
     await timed(hour, 2 * hour);
-    const { context, page } = await phoneIn(stage, "timed", "Anna");
+    const { context, page } = await phoneIn(stage, "timed", "Anna", { serviceWorkers: "block" });
     const timer = page.getByRole("timer");
     await timer.getByText(/^Starts in 5\d:\d\d/).waitFor();
     const shown = await timer.textContent();

@@ -97,7 +97,7 @@ export const tests = {
     const rival = new Player(node, "run", joined.player);
     for (const code of ["GO", "HILL", "POND", "HOME"]) assert.equal(await rival.claim({ code }), "found");
 
-    const page = await visit(stage, await stage.profile({ reducedMotion: "reduce" }), "/play/run#j=TENT&division=open");
+    const page = await visit(stage, await stage.profile({ serviceWorkers: "block" }), "/play/run#j=TENT&division=open");
     assert.equal(await page.getByLabel("Division").inputValue(), "open");
     await check(stage, page, "timer-join");
     await joinDivision(page, "Anna", "Youth");
@@ -183,7 +183,7 @@ export const tests = {
 
   async "an open question about the finish waits for a tap, whatever a team-mate finds"(stage) {
     await stage.cluster.play(huntOf("asked"));
-    const { page } = await phoneIn(stage, "asked", "Owls");
+    const { page } = await phoneIn(stage, "asked", "Owls", { serviceWorkers: "block" });
     await scanStart(page, "GO");
     const mate = Object.assign(await asPlayer(stage, page, "asked"), { seq: 1000 });
     await scanFinish(page, "HOME");
@@ -210,7 +210,7 @@ export const tests = {
     const scan = (hash) => page.evaluate((one) => (location.hash = one), hash);
     foxes.seq = 1000;
     assert.equal(await owls.claim({ code: "GO" }), "found");
-    const context = await stage.profile({ reducedMotion: "reduce" });
+    const context = await stage.profile({ serviceWorkers: "block" });
     const page = await visit(stage, context, "/play/held#c=HOME&finish=1");
     await page.waitForURL(/held$/);
     await page.reload();
@@ -283,7 +283,7 @@ export const tests = {
     await stage.cluster.play(hunt);
     const rival = await Player.join(stage.cluster.nodes[0], "gone", "Bea");
     for (const code of ["GO", "POND"]) await rival.claim({ code });
-    const { page } = await phoneIn(stage, "gone", "Anna");
+    const { page } = await phoneIn(stage, "gone", "Anna", { serviceWorkers: "block" });
     await scanStart(page, "GO");
     await openTab(page);
     await eventually(page, rowOf(page, "Pond").getByText("All gone"));
@@ -299,7 +299,7 @@ export const tests = {
   async "a lent phone forgets each visitor, and warns of finds that it has not sent"(stage) {
     const { treasures } = huntOf("trail");
     await stage.cluster.play(huntOf("trail", { timer: { finish: "home" }, treasures: treasures.slice(1, 3) }));
-    const context = await stage.profile({ reducedMotion: "reduce" });
+    const context = await stage.profile({ serviceWorkers: "block" });
     const page = await visit(stage, context, "/play/trail#j=TENT&lend=1");
     await join(page, "Anna");
     await stationOf(page, "Hill").waitFor();

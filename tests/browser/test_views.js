@@ -49,6 +49,33 @@ async function afterPoll(page) {
     await Promise.all([page.waitForResponse(/\/players\/[^/]*\?info/), poll(page)]);
 }
 
+async function checkLongestTasks(stage, size) {
+  const title = (word) => `${word} ${"Wandering on the long meadow ".repeat(7)}`.slice(0, 199) + ".";
+  const treasures = [
+    question("typed", title("Typed"), {
+      hint: "Look at the sundial.",
+      tries: 2,
+      skip: true,
+      tips: [{ text: "Up.", cost: 1 }],
+    }),
+    question("oak", title("Chosen"), { choices: ["ash", "oak", "elm", "fir"], tries: 1 }),
+    { ...place("pond", title("Placed"), near(0, 200)), hint: "Follow the sound of water." },
+    { id: "bug", title: title("Pictured"), hint: "Find an animal with six legs.", photo: true, points: 10 },
+    { id: "box", title: title("Coded"), hint: "Under the roses.", code: "K7QXM2PLRA", points: 10 },
+  ];
+  const hunt = teamHunt("long", treasures, { title: title("Rally"), keep_answers: true, language: "de" });
+  const [team] = await startRally(stage, hunt, { ["W".repeat(40)]: "typed" });
+  const page = await phoneOf(stage, team);
+  for (const { title } of treasures) {
+    await show(stationOf(page, title));
+    await page.locator(".dock .main:not([aria-disabled=true])").waitFor();
+    await assertTaskVisible(page, size);
+  }
+  await mainButton(page).click();
+  await hasFocus(page.getByRole("textbox"));
+  await assertTaskVisible(page);
+}
+
 export const singleNode = true;
 
 export const tests = {
@@ -83,32 +110,8 @@ export const tests = {
     assert.deepEqual(await way(foxes, "350 m south"), ["4. Mill", "180"]);
   },
 
-  async "every kind of task fits both phones with the longest title and name, also with the keyboard open"(stage) {
-    const title = (word) => `${word} ${"Wandering on the long meadow ".repeat(7)}`.slice(0, 199) + ".";
-    const treasures = [
-      question("typed", title("Typed"), {
-        hint: "Look at the sundial.",
-        tries: 2,
-        skip: true,
-        tips: [{ text: "Up.", cost: 1 }],
-      }),
-      question("oak", title("Chosen"), { choices: ["ash", "oak", "elm", "fir"], tries: 1 }),
-      { ...place("pond", title("Placed"), near(0, 200)), hint: "Follow the sound of water." },
-      { id: "bug", title: title("Pictured"), hint: "Find an animal with six legs.", photo: true, points: 10 },
-      { id: "box", title: title("Coded"), hint: "Under the roses.", code: "K7QXM2PLRA", points: 10 },
-    ];
-    const hunt = teamHunt("long", treasures, { title: title("Rally"), keep_answers: true, language: "de" });
-    const [team] = await startRally(stage, hunt, { ["W".repeat(40)]: "typed" });
-    const page = await phoneOf(stage, team);
-    for (const { title } of treasures) {
-      await show(stationOf(page, title));
-      await page.locator(".dock .main:not([aria-disabled=true])").waitFor();
-      for (const size of [LARGE, SMALL]) await assertTaskVisible(page, size);
-    }
-    await mainButton(page).click();
-    await hasFocus(page.getByRole("textbox"));
-    await assertTaskVisible(page);
-  },
+  "every kind of task fits a small phone with the longest title and name, also with the keyboard open": (stage) =>
+    checkLongestTasks(stage, SMALL),
 
   async "only a tap changes the view: not a team-mate's find, a pause, a late poll or a reload"(stage) {
     const [node] = stage.cluster.nodes;
@@ -277,4 +280,8 @@ export const tests = {
     await press(chooser, "Close");
     await chooser.locator(".guide-way", { hasText: "90 m north" }).waitFor();
   },
+};
+
+export const longTests = {
+  "every kind of task fits a large phone too": (stage) => checkLongestTasks(stage, LARGE),
 };
