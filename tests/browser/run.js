@@ -19,6 +19,7 @@ import { fileURLToPath } from "node:url";
 
 import { Cluster, makeCertificate, PATIENCE_MS } from "./harness/nodes.js";
 import { loadQuietly } from "./harness/quiet_loads.js";
+import { SharedTabs } from "./harness/shared_tabs.js";
 
 const SKIPPED = 77;
 const HERE = fileURLToPath(new URL(".", import.meta.url));
@@ -74,9 +75,10 @@ const LAPTOP = { width: 1400, height: 900 };
 const PROJECTOR = { width: 1920, height: 1080 };
 
 class Stage {
-  constructor(cluster, browser) {
+  constructor(cluster, browser, sharedTabs) {
     this.cluster = cluster;
     this.browser = browser;
+    this.sharedTabs = sharedTabs;
     this.contexts = [];
     /** The origins that pages may contact. A test adds those of its own servers. */
     this.origins = cluster.nodes.map((node) => node.url);
@@ -171,17 +173,17 @@ class Stage {
 
   /** What holds for every page that a test has opened. */
   async end() {
+    await this.sharedTabs.release();
     const faults = this.contexts.flatMap((context) => [
       ...context.strangers.map((url) => `asked somebody else: ${url}`),
       ...context.pages().flatMap((page) => page.faults),
     ]);
-    await Promise.all(this.contexts.map((context) => context.close()));
+    await Promise.all(this.contexts.map((context) => this.sharedTabs.closeUnshared(context)));
     if (faults.length > 0) throw new Error(faults.join("\n"));
   }
 }
 
-async function runTest(cluster, browser, name, test) {
-  const stage = new Stage(cluster, browser);
+async function runTest(stage, name, test) {
   const began = Date.now();
   try {
     await test(stage);
@@ -196,6 +198,7 @@ async function runTest(cluster, browser, name, test) {
       const text = await page.innerText("body", { timeout: 2000 }).catch(String);
       console.log("The page shows:", text.replace(/\s*\n\s*/g, " | ").slice(0, 2000));
     }
+    await stage.sharedTabs.close();
     await stage.end().catch(() => {});
     return false;
   }
@@ -226,7 +229,9 @@ for (const file of files) {
   const cluster = await (module.Cluster ?? Cluster).start({ certificate, program, names });
   try {
     browser ??= await launch(cluster);
-    for (const [name, test] of tests) failed += !(await runTest(cluster, browser, name, test));
+    const sharedTabs = new SharedTabs();
+    for (const [name, test] of tests) failed += !(await runTest(new Stage(cluster, browser, sharedTabs), name, test));
+    await sharedTabs.close();
   } finally {
     await cluster.stop();
   }
