@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { waitUntil } from "./harness/nodes.js";
 import { claimHere } from "./harness/play_steps.js";
 import { servePlain } from "./harness/proxies.js";
-import { goTo, huntOf, join, Player, press, said, visit, visitAdmin } from "./harness/steps.js";
+import { reopen, sharedAdmin } from "./harness/shared_tabs.js";
+import { goTo, huntOf, join, Player, press, said, visit } from "./harness/steps.js";
 
 const confirm = (page, name) => press(page.getByRole("dialog"), name);
 const fileOf = (page) => page.getByLabel("Hunt file");
@@ -18,9 +19,9 @@ async function replace(page, before, after) {
 }
 
 /** Opens the editor of a new hunt, and changes its title without publishing. */
-async function beginDraft(stage, id, options) {
+async function beginDraft(stage, id) {
   await stage.cluster.play(huntOf(id));
-  const page = await visitAdmin(stage, `/edit/${id}/yaml`, options);
+  const page = await sharedAdmin(stage, `/edit/${id}/yaml`);
   await replace(page, "Harbour Night", "Draft title");
   await page.getByText('→ "Draft title"').waitFor();
   return page;
@@ -38,10 +39,10 @@ export const singleNode = true;
 
 export const tests = {
   async "the example has a fresh code and no warnings, and can be played"(stage) {
-    const page = await visitAdmin(stage, "/new/yaml");
+    const page = await sharedAdmin(stage, "/new/yaml");
     const codeOf = async () => /^join: { code: ([\w-]+)/m.exec(await textOf(page))[1];
     const earlier = await codeOf();
-    await page.reload();
+    await reopen(page);
     const code = await codeOf();
     assert.notEqual(code, earlier);
     await page.getByText("A new hunt with 2 stations.").waitFor();
@@ -70,7 +71,7 @@ export const tests = {
   },
 
   async "the editor advises on join, quotes and late finds"(stage) {
-    const page = await visitAdmin(stage, "/new/yaml");
+    const page = await sharedAdmin(stage, "/new/yaml");
     const late = page.getByText("count only if they arrive before closes_at");
     await replace(page, "my-hunt", "advice");
     await page.getByText("A new hunt with").waitFor();
@@ -107,7 +108,7 @@ export const tests = {
     await confirm(page, "Discard draft");
     await page.getByText("No changes.").waitFor();
     await goTo(page, "/edit/kept/yaml");
-    await page.reload();
+    await reopen(page);
     assert.match(await textOf(page), /Harbour Night/);
     await page.getByRole("link", { name: "Hunts" }).click();
     await page.getByRole("link", { name: "Continue new hunt" }).click();
@@ -132,7 +133,7 @@ export const tests = {
     await press(page, "Publish");
     await page.getByText("so nothing was published").waitFor();
     await page.getByText("Version 2 was published after you began").waitFor();
-    await page.reload();
+    await reopen(page);
     await page.getByText("Version 2 was published after you began").waitFor();
     await page.getByText('"Second" → "Draft title"').waitFor();
     await stage.accessible(page);
@@ -179,10 +180,10 @@ export const tests = {
         () => true,
       ),
     );
-    await page.reload();
+    await reopen(page);
     await page.getByText("The hunt was deleted after you began this draft.").waitFor();
     await stage.cluster.play(huntOf("reborn", { title: "Theirs" }));
-    await page.reload();
+    await reopen(page);
     await page.getByText("Version 1 was published after you began").waitFor();
   },
 
@@ -192,7 +193,7 @@ export const tests = {
       huntOf("rescued", { treasures: [{ id: "year", title: "Year", answers, points: 1 }], ...more });
     const started = { opens_at: "2020-01-01T00:00:00Z" };
     await stage.cluster.play(quiz(["1798"], { lobby: true }));
-    const page = await visitAdmin(stage, "/edit/rescued");
+    const page = await sharedAdmin(stage, "/edit/rescued");
     await openCard(page, "Year");
     await field(page, "Answer 2").fill("mine");
     await stage.cluster.play(quiz(["1798", "1789"], started));
@@ -204,14 +205,14 @@ export const tests = {
 
     await field(page, "Name of the hunt").fill("Mine");
     await stage.cluster.play(quiz(["1789"], { lobby: true }));
-    await page.reload();
+    await reopen(page);
     await openCard(page, "Year");
     assert.equal(await field(page, "Answer 1").inputValue(), "1789");
     assert.equal(await page.getByRole("alert").count(), 0);
     await field(page, "Name of the hunt").fill("Still mine");
 
     await stage.cluster.play(quiz(["1789", "MDCCLXXXIX"], { ...started, title: "Theirs" }));
-    await page.reload();
+    await reopen(page);
     await press(page, "Publish");
     await page.getByRole("dialog").getByText("This draft stops it").waitFor();
     assert.deepEqual(await page.getByRole("dialog").getByRole("listitem").allInnerTexts(), ["MDCCLXXXIX"]);
@@ -223,7 +224,7 @@ export const tests = {
     await stage.cluster.play(huntOf("priced", { look: { teams: true } }));
     for (const name of ["Foxes", "Owls"])
       await (await Player.join(stage.cluster.nodes[0], "priced", name)).find("lighthouse");
-    const page = await visitAdmin(stage, "/edit/priced/yaml");
+    const page = await sharedAdmin(stage, "/edit/priced/yaml");
     await replace(page, "points: 20", "points: 21");
     await press(page, "Publish");
     await said(page, "Version 2 ");
@@ -242,18 +243,22 @@ export const tests = {
     await said(page, "Version 3 ");
   },
 
-  async "a draft outlasts the tab on a node that asks for no token"(stage) {
+  async "on a node that asks for no token, a draft is kept in the browser"(stage) {
+    const page = await sharedAdmin(stage, "/");
     // Here the browser adds the token unseen.
-    const context = await stage.screen({ extraHTTPHeaders: { Authorization: `Bearer ${stage.cluster.token}` } });
-    const first = await visit(stage, context, "/admin#/new");
-    await first.getByRole("button", { name: "QR hunt" }).click();
-    await first.getByText("Unpublished draft. It is kept in this browser.").waitFor();
-    await first.close();
-    await (await visit(stage, context, "/admin#/new")).getByRole("heading", { name: "QR hunt", level: 1 }).waitFor();
+    const authorization = `Bearer ${stage.cluster.token}`;
+    await page.route("**/v1/**", (route) =>
+      route.continue({ headers: { ...route.request().headers(), authorization } }),
+    );
+    await page.evaluate(() => sessionStorage.clear());
+    await goTo(page, "/new");
+    await page.getByRole("button", { name: "QR hunt" }).click();
+    await page.getByText("Unpublished draft. It is kept in this browser.").waitFor();
+    assert.match(await page.evaluate(() => localStorage.getItem("cairn-admin-draft-")), /QR hunt/);
   },
 
   async "a draft that does not fit into the storage says so"(stage) {
-    const page = await visitAdmin(stage, "/new/yaml", { locale: "de-DE" });
+    const page = await sharedAdmin(stage, "/new/yaml", { language: "de" });
     const file = page.getByLabel("Datei der Schatzsuche");
     await page.getByRole("heading", { name: "Änderungen" }).waitFor();
     await page.evaluate(() => {
@@ -303,5 +308,17 @@ export const tests = {
       server.close();
       server.closeAllConnections();
     }
+  },
+};
+
+export const longTests = {
+  async "a draft outlasts the tab on a node that asks for no token"(stage) {
+    // Here the browser adds the token unseen.
+    const context = await stage.screen({ extraHTTPHeaders: { Authorization: `Bearer ${stage.cluster.token}` } });
+    const first = await visit(stage, context, "/admin#/new");
+    await first.getByRole("button", { name: "QR hunt" }).click();
+    await first.getByText("Unpublished draft. It is kept in this browser.").waitFor();
+    await first.close();
+    await (await visit(stage, context, "/admin#/new")).getByRole("heading", { name: "QR hunt", level: 1 }).waitFor();
   },
 };

@@ -4,6 +4,7 @@ import { renameSync } from "node:fs";
 
 import { waitUntil } from "./harness/nodes.js";
 import { gpsPhoto } from "./harness/photos.js";
+import { reopen, sharedAdmin } from "./harness/shared_tabs.js";
 import {
   goTo,
   huntOf,
@@ -57,6 +58,7 @@ async function placeholder(stage, id, max) {
   return inviteOrganiser(stage, id, max);
 }
 
+const IN_BERLIN = { timezoneId: "Europe/Berlin" };
 const AT = { lat: 45.78, lon: 4.85 };
 const station = (id, more) => ({ id, at: AT, radius: 30, points: 1, ...more });
 const coded = (id, more) => ({ id, code: `K7QXM2PL${id}`, points: 1, ...more });
@@ -172,7 +174,7 @@ export const tests = {
         treasures: [{ ...first, taps: { count: 2, within_ms: 999 } }, ...others],
       }),
     );
-    const page = await visitAdmin(stage, "/edit/formed/times", { locale: "de-DE", timezoneId: "Europe/Berlin" });
+    const page = await sharedAdmin(stage, "/edit/formed/times", { ...IN_BERLIN, language: "de" });
     await sees(page, "(Europe/Berlin)");
     assert.equal(await field(page, "Beginn").inputValue(), "2030-03-30T10:00");
     await field(page, "Beginn").focus();
@@ -193,7 +195,7 @@ export const tests = {
     await field(page, "Begrüßung").fill("Los, #1: <b>ja</b>\nnein");
     await field(page, "Farbe").fill("#c8102e");
 
-    await page.reload();
+    await reopen(page);
     await press(page, "Veröffentlichen");
     await isFocused(page.locator("#summary"));
     await stage.accessible(page);
@@ -223,7 +225,7 @@ export const tests = {
 
   async "YAML and the forms stay in step, also with a draft that is only text"(stage) {
     await put(stage, huntOf("stepped"));
-    const page = await visitAdmin(stage, "/edit/stepped/yaml");
+    const page = await sharedAdmin(stage, "/edit/stepped/yaml", IN_BERLIN);
     const [file, name] = [field(page, "Hunt file"), field(page, "Name of the hunt")];
     const base = await file.inputValue();
     const draft = JSON.stringify({ text: `# mine\n${base.replace("Harbour Night", "Typed")}`, base });
@@ -238,7 +240,7 @@ export const tests = {
     await open(page, "Advanced");
     await file.fill(`${await file.inputValue()}look: [\n`);
     await open(page, "Look");
-    await page.reload();
+    await reopen(page);
     await sees(page, "so the forms cannot show it");
     await press(page, "Publish");
     await press(page.locator("#summary"), "Advanced");
@@ -251,7 +253,7 @@ export const tests = {
 
   async "the faults that the forms can provoke are translated"(stage) {
     await put(stage, FAULTY[0]);
-    const page = await visitAdmin(stage, "/edit/faulty/look", { locale: "fr-FR" });
+    const page = await sharedAdmin(stage, "/edit/faulty/look", { ...IN_BERLIN, language: "fr" });
     await sees(page, "Message d’accueil");
     const limited = { ...FAULTY[0], hunt: "faulty-quota" };
     await put(stage, limited);
@@ -306,7 +308,7 @@ export const tests = {
         const { notes } = await stage.cluster.nodes[0].ask("PUT", "/v1/hunts/pictured?dry_run=true", pictured);
         return notes.some(({ code }) => code === "photo_store");
       });
-      const page = await visitAdmin(stage, "/edit/pictured");
+      const page = await sharedAdmin(stage, "/edit/pictured", IN_BERLIN);
       const text = /^The server is not ready to store photos\. Tell your administrator: .*photo store/;
       await sees(page.locator(".messages .note"), text);
       await goTo(page, "/edit/plain");

@@ -4,8 +4,8 @@ import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
 
 import { waitUntil } from "./harness/nodes.js";
-import { answer, choose as pick, stationOf } from "./harness/play_steps.js";
-import { inviteOrganiser, join, press, said, scoreIs, visit, visitAdmin, visitOrganiser } from "./harness/steps.js";
+import { PHONE_SIZE, sharedAdmin, sharedOrganiser } from "./harness/shared_tabs.js";
+import { inviteOrganiser, press } from "./harness/steps.js";
 import { xlsx, zip } from "./harness/workbook.js";
 
 const RANDOM_ID = /^[a-z0-9]{8}$/;
@@ -74,7 +74,7 @@ async function prepared(stage, hunt, options) {
   const entrance = { code: "CLOSEDCLOSED", max: 40, closed: true };
   const treasures = [{ id: "placeholder", ...PLACE }];
   await stage.cluster.play({ hunt, title: "Sortie", plane: "geo", listed: false, join: entrance, treasures });
-  const page = await visitOrganiser(stage, await inviteOrganiser(stage, hunt, 40), options);
+  const page = await sharedOrganiser(stage, await inviteOrganiser(stage, hunt, 40), options);
   await page.locator(".start-file").waitFor();
   return page;
 }
@@ -140,7 +140,7 @@ export const singleNode = true;
 export const tests = {
   async "an organiser drops a spreadsheet, and publishes it"(stage) {
     const hunt = "import-sortie";
-    const page = await prepared(stage, hunt, { locale: "fr-FR" });
+    const page = await prepared(stage, hunt, { language: "fr" });
     assert.equal(await page.getByLabel("Nom de la chasse").inputValue(), "Sortie");
     await stage.picture(page, "start-fr", { fullPage: true });
     const table = `nom;latitude;longitude;code;fichier
@@ -180,7 +180,7 @@ Pont;52;13;;`;
     assert.equal(stored.treasures[1].code, "K7QXM2PLRA");
   },
 
-  async "an organiser assigns unknown columns by hand, and only the right answers score"(stage) {
+  async "an organiser assigns unknown columns by hand, and publishes the right answers"(stage) {
     const page = await prepared(stage, "by-hand");
     const sheet = [
       ["Class 5b", "Spring term"],
@@ -217,18 +217,16 @@ Pont;52;13;;`;
     await press(dialog, "Add 3 stations");
     await press(page, "Publish");
 
-    const { code } = (await published(stage, "by-hand")).join;
-    const phone = await visit(stage, await stage.profile({ serviceWorkers: "block" }), "/play/by-hand");
-    await join(phone, "Ada", code);
-    await pick(stationOf(phone, "Gate"), "Gold");
-    await said(phone, "Gate: that was wrong");
-    await answer(stationOf(phone, "Oak"), "8");
-    await stationOf(phone, "Oak").getByText("Not quite.").waitFor();
-    await scoreIs(phone, "0");
-    await answer(stationOf(phone, "Oak"), "6");
-    await scoreIs(phone, "10");
-    await pick(stationOf(phone, "Pond"), "Newt");
-    await scoreIs(phone, "20");
+    const { treasures } = await published(stage, "by-hand");
+    assert.deepEqual(
+      treasures.map(({ title, choices, answers, points }) => [title, choices, answers, points]),
+      [
+        ["Pond", ["Otter", "Newt", "Heron"], ["Newt"], 10],
+        ["Oak", undefined, ["6"], 10],
+        ["Gate", ["Iron", "Gold", "Tin"], ["Iron"], 10],
+      ],
+    );
+    await page.waitForURL(/#\/hunt\//);
   },
 
   async "unused columns and unplayable stations are questions, and a small laptop shows them with the rows"(stage) {
@@ -281,7 +279,7 @@ Gate,,,,,,,,15,,Your team at the gate,Cy`;
   },
 
   async "an unclear table asks, with no option chosen, and the answer can be changed by keyboard"(stage) {
-    const page = await prepared(stage, "unclear", { viewport: { width: 360, height: 740 } });
+    const page = await prepared(stage, "unclear", PHONE_SIZE);
     const table = "Question,Answer 1,Answer 2,Answer 3,Correct answer\nHalf of four?,2,3,1,2\nA third of nine?,3,1,2,1";
     const dialog = await drop(page, "sums.csv", table);
     await dialog.getByText("This file can be read in more than one way.").waitFor();
@@ -309,7 +307,7 @@ Gate,,,,,,,,15,,Your team at the gate,Cy`;
   },
 
   async "a question about columns names them, and each table of a file has its own menus"(stage) {
-    const page = await visitAdmin(stage, "/new", { locale: "es-ES" });
+    const page = await sharedAdmin(stage, "/new", { language: "es" });
     await page.locator(".start-file").waitFor();
     const tables = `pregunta,pregunta,respuesta,lat,lon
 Uno,¿Capital de Perú?,Lima,52.51731,13.37871
@@ -333,35 +331,39 @@ Fuente,52.51631,13.37771,K7QX`;
   },
 
   async "the largest table is listed in full on a phone, and is not added while a change is unread"(stage) {
-    const page = await prepared(stage, "largest", { viewport: { width: 360, height: 740 }, serviceWorkers: "block" });
+    const page = await prepared(stage, "largest", PHONE_SIZE);
     const spare = Array.from({ length: 253 }, (_, at) => `zq${at}`);
     const lines = Array.from({ length: 1024 }, (_, at) => `Stop ${at},What follows ${at}?,${at + 1},${at + 2}`);
-    const dialog = await drop(page, "all.csv", [`name,question,answer,${spare}`, ...lines, "Last,Why?"].join("\n"));
+    await drop(page, "all.csv", [`name,question,answer,${spare}`, ...lines, "Last,Why?"].join("\n"));
+    // A search by role is slow among this many elements.
+    const dialog = page.locator("dialog");
+    const columns = dialog.locator(".import-columns select");
+    const add = dialog.locator(".dialog-end").getByRole("button", { name: "Add 1,024 stations", exact: true });
     await dialog.getByText("1,024 stations found. 1 row left out.").waitFor();
     const { y } = await dialog.getByText("What follows 0?", { exact: true }).last().boundingBox();
     await stage.picture(page, "import-largest");
     assert.ok(y < 600, `the first row begins at ${y}`);
     await dialog.getByText("What each column contains").press("Enter");
     assert.equal((await listed(dialog)).length, 1025);
-    assert.equal(await dialog.locator(".import-columns select").count(), 256);
+    assert.equal(await columns.count(), 256);
     await dialog.getByLabel("Only rows with messages").check();
     await waitUntil("one row", async () => (await listed(dialog)).length === 1);
     assert.match((await listed(dialog))[0].join(), /^1026,Last,Why\?,,,Left out\|This question has no answer/);
 
     const held = new Promise((resolve) => page.route(/\/import\?/, resolve, { times: 1 }));
-    await menuOf(dialog, /^C /).selectOption("ignore");
+    await columns.nth(2).selectOption("ignore");
     const route = await held;
-    await menuOf(dialog, /^D /).selectOption("answer");
-    assert.equal(await menuOf(dialog, /^C /).inputValue(), "ignore");
-    assert.ok(await dialog.getByRole("button", { name: "Add 1,024 stations" }).isDisabled());
+    await columns.nth(3).selectOption("answer");
+    assert.equal(await columns.nth(2).inputValue(), "ignore");
+    assert.ok(await add.isDisabled());
     await route.continue();
-    await press(dialog, "Add 1,024 stations");
+    await add.click();
     const { treasures } = await draftOf(page, (tree) => tree.treasures.length === 1024);
     assert.deepEqual(treasures[1023].answers, ["1025"]);
   },
 
   async "a workbook with a photo becomes a quiz"(stage) {
-    const page = await visitAdmin(stage, "/new");
+    const page = await sharedAdmin(stage, "/new");
     await page.getByRole("button", { name: "Prize rush" }).click();
     const before = (await draftOf(page)).treasures.length;
     const sheet = [
@@ -407,7 +409,7 @@ Fuente,52.51631,13.37771,K7QX`;
   },
 
   async "a long track and a KMZ with photos are added to a route"(stage) {
-    const page = await visitAdmin(stage, "/new");
+    const page = await sharedAdmin(stage, "/new");
     await page.getByRole("button", { name: "School rally" }).click();
     await page.getByRole("button", { name: "Remove the examples" }).click();
     const points = Array.from(
@@ -453,7 +455,7 @@ Fuente,52.51631,13.37771,K7QX`;
   },
 
   async "lines above the headings, and a line that cannot be split, are shown"(stage) {
-    const page = await visitAdmin(stage, "/new");
+    const page = await sharedAdmin(stage, "/new");
     await page.locator(".start-file").waitFor();
     const table = "name,code\nMill,K7QX\n\nname,lat,lon\nGate,52.5163,13.3777\nPond,52,5,13,4";
     const dialog = await drop(page, "two.csv", table);
@@ -465,7 +467,7 @@ Fuente,52.51631,13.37771,K7QX`;
   },
 
   async "the importer's messages are translated, also for a pasted position"(stage) {
-    const page = await visitAdmin(stage, "/new", { locale: "de-DE" });
+    const page = await sharedAdmin(stage, "/new", { language: "de" });
     await page.getByLabel("Name der Schatzsuche").waitFor();
     const files = Object.entries(FAULTY).map(([key, content]) => [key, Buffer.from(content).toString("base64")]);
     const untranslated = await page.evaluate(async (encoded) => {

@@ -7,6 +7,7 @@ import { writeFileSync } from "node:fs";
 import { runCairnctl } from "./harness/cairnctl.js";
 import { Cluster, waitUntil } from "./harness/nodes.js";
 import { drawing } from "./harness/photos.js";
+import { sharedAdmin, sharedOrganiser } from "./harness/shared_tabs.js";
 import {
   goTo,
   huntOf,
@@ -19,7 +20,6 @@ import {
 } from "./harness/steps.js";
 import { zip } from "./harness/workbook.js";
 
-const CALM = { reducedMotion: "reduce" };
 const SMALL = { width: 360, height: 640 };
 
 const dialogOf = (page) => page.getByRole("dialog");
@@ -128,30 +128,34 @@ function givePicturesToTab(resolve) {
   };
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "a draft that release 0.5.0 has stored in the administrator's tab is published with its picture"(stage) {
-    const context = await stage.screen(CALM);
-    const first = await signIn(stage, context, "/new");
-    await first.getByRole("button", { name: "QR hunt" }).click();
-    await addPicture(first, 5);
-    await keeps(first, "new 1");
-    await first.evaluate(`new Promise(${givePicturesToTab})`);
-    await first.addInitScript((key) => {
+    const page = await sharedAdmin(stage, "/new");
+    await page.getByRole("button", { name: "QR hunt" }).click();
+    await addPicture(page, 5);
+    await keeps(page, "new 1");
+    await goTo(page, "/");
+    const offer = page.getByRole("group", { name: "Unpublished draft: QR hunt" });
+    await offer.waitFor();
+    await page.evaluate(`new Promise(${givePicturesToTab})`);
+    await page.evaluate((key) => {
       sessionStorage[key] = localStorage[key];
       localStorage.removeItem(key);
     }, "cairn-admin-draft-");
-    first.on("dialog", (question) => question.accept());
-    await first.reload();
-    await first.getByText("It is kept in this browser until you sign out.").waitFor();
-    await first.close();
+    await page.reload();
+    await offer.getByRole("link", { name: "Continue" }).click();
+    await page.getByText("It is kept in this browser until you sign out.").waitFor();
+    assert.deepEqual(await page.evaluate(() => Object.keys(sessionStorage)), ["cairn-admin-token"]);
 
-    const id = await publishFirst(await signIn(stage, context, "/new"));
+    const id = await publishFirst(page);
     assert.deepEqual(await filesOf(stage.cluster, id), [(await read(stage.cluster, id)).treasures[0].picture]);
   },
 
   async "an administrator's drafts outlast the tab, until they are published or discarded, or on signing out"(stage) {
     await stage.cluster.play(huntOf("other"));
-    const context = await stage.screen(CALM);
+    const context = await stage.screen();
     const first = await signIn(stage, context, "/new");
     await first.getByRole("button", { name: "QR hunt" }).click();
     await addPicture(first, 1);
@@ -203,15 +207,13 @@ export const tests = {
 
   async "a walk is begun on a laptop, and finished on a phone by standing at its places"(stage) {
     const link = await prepare(stage, "outing", 40);
-    const first = await visitOrganiser(stage, link, CALM);
-    await first.getByRole("button", { name: /City walk.*begin on a computer and finish on a phone/ }).click();
-    await first.getByText("To take this draft to your phone, use “Download a copy”").waitFor();
-    await addPicture(first, 4);
-    await goTo(first, "/edit/outing/players");
-    await first.getByLabel("Team names").fill("Foxes\nOwls");
-    await first.close();
-
-    const laptop = await open(first.context(), `${stage.cluster.nodes[0].url}/admin`);
+    const laptop = await sharedOrganiser(stage, link);
+    await laptop.getByRole("button", { name: /City walk.*begin on a computer and finish on a phone/ }).click();
+    await laptop.getByText("To take this draft to your phone, use “Download a copy”").waitFor();
+    await addPicture(laptop, 4);
+    await goTo(laptop, "/edit/outing/players");
+    await laptop.getByLabel("Team names").fill("Foxes\nOwls");
+    await goTo(laptop, "/edit/outing/stations");
     await press(laptop, "Download a copy…");
     await dialogOf(laptop).getByText("It includes the team names").waitFor();
     const path = await download(stage, laptop, /^outing\.zip$/);
@@ -220,7 +222,7 @@ export const tests = {
     execFileSync("python3", ["-m", "zipfile", "-e", path, `${path}.folder`]);
     execFileSync("python3", ["-m", "zipfile", "-c", path, `${path}.folder`]);
 
-    const context = await stage.profile({ ...CALM, viewport: SMALL });
+    const context = await stage.profile({ viewport: SMALL });
     let phone = await visitOrganiser(stage, link, { context });
     await (await choose(phone, path)).getByText("3 stations, 1 picture").waitFor();
     await look(stage, phone, "saved-open-phone");
@@ -273,7 +275,7 @@ export const tests = {
     const { cluster } = stage;
     const ctl = (...words) => runCairnctl(cluster, cluster.nodes[0], "hunts", ...words);
     const { picture, original } = await publishRally(stage, "rally");
-    const page = await visitAdmin(stage, "/edit/rally/stations", CALM);
+    const page = await sharedAdmin(stage, "/edit/rally/stations");
     await page.getByLabel("Name of the hunt").fill("Second rally");
     await press(page, "Download a copy…");
     const draft = await download(stage, page, /^rally\.zip$/);
@@ -300,7 +302,7 @@ export const tests = {
     const other = await Cluster.start({ certificate: cluster.certificate, names: ["n1"] });
     try {
       stage.origins.push(other.nodes[0].url);
-      const there = await open(page.context(), `${other.nodes[0].url}/admin`);
+      const there = await visitAdmin(stage, "/", { node: other.nodes[0] });
       assert.ok(await (await choose(there, saved)).getByLabel("Under its own address").isChecked());
       await confirm(there, "Open as a draft");
       assert.equal(await publishFirst(there), "rally");
@@ -318,7 +320,7 @@ export const tests = {
       await other.stop();
     }
 
-    const guest = await visitOrganiser(stage, await prepare(stage, "guest", 30), CALM);
+    const guest = await sharedOrganiser(stage, await prepare(stage, "guest", 30));
     await (await choose(guest, saved)).getByText("It gets a new hunt code").waitFor();
     await confirm(guest, "Open as a draft");
     await publishFirst(guest);
@@ -330,10 +332,10 @@ export const tests = {
   async "publishing a saved hunt that has ended does not say that players can start"(stage) {
     const treasures = [{ id: "gate", code: "K7QXM2PL", points: 10 }];
     await stage.cluster.play(huntOf("past", { plane: "geo", treasures, closes_at: "2020-06-01T12:00:00Z" }));
-    const page = await visitAdmin(stage, "/edit/past", CALM);
+    const page = await sharedAdmin(stage, "/edit/past");
     await press(page, "Download a copy…");
     const saved = await download(stage, page, /\.zip$/);
-    const guest = await visitOrganiser(stage, await prepare(stage, "next-year", 30), CALM);
+    const guest = await sharedOrganiser(stage, await prepare(stage, "next-year", 30));
     await choose(guest, saved);
     await confirm(guest, "Open as a draft");
     await publishFirst(guest);
@@ -342,7 +344,7 @@ export const tests = {
   },
 
   async "the hunt list warns from 80% of a limit, and a file that cannot be opened says why"(stage) {
-    const page = await visitAdmin(stage, "/cluster", { ...CALM, locale: "de-DE", viewport: SMALL });
+    const page = await sharedAdmin(stage, "/cluster", { language: "de", viewport: SMALL });
     const limits = {
       hunts: { used: 52, max: 64 },
       picture_bytes: { used: 0.75 * (64 << 20), max: 64 << 20 },

@@ -1,6 +1,7 @@
 /** A new hunt: its templates and their examples, how it starts, and who may join it. */
 import assert from "node:assert/strict";
 
+import { PHONE_SIZE, sharedAdmin } from "./harness/shared_tabs.js";
 import { goTo, press, said, visitAdmin } from "./harness/steps.js";
 import { publishNew, publishTemplate, TEMPLATE_NAMES } from "./harness/template_steps.js";
 import { distance } from "../../node/pages/shared/position.js";
@@ -44,7 +45,7 @@ export const singleNode = true;
 
 export const tests = {
   async "each template gives a private hunt without warnings in each language, and is published as it is"(stage) {
-    const page = await visitAdmin(stage, "/new");
+    const page = await sharedAdmin(stage, "/new");
     const hunts = await checkTemplates(stage, page);
     await page.getByRole("button", { name: /City walk.*This server has no street map/ }).waitFor();
     await stage.accessible(page);
@@ -87,7 +88,7 @@ export const tests = {
   },
 
   async "a rally shows its stations on a phone's first screen, and waits for Start now"(stage) {
-    const page = await visitAdmin(stage, "/new", { viewport: { width: 360, height: 740 } });
+    const page = await sharedAdmin(stage, "/new", PHONE_SIZE);
     await page.getByLabel("Name of the hunt").fill("  Große Fête, 5b! ");
     await page.getByRole("button", { name: "School rally" }).press("Enter");
     await page.getByRole("heading", { name: "Große Fête, 5b!", level: 1 }).waitFor();
@@ -177,7 +178,7 @@ export const tests = {
   },
 
   async "a photo safari gets links, tries and a privacy notice, and is published"(stage) {
-    const page = await visitAdmin(stage, "/new", LAPTOP);
+    const page = await sharedAdmin(stage, "/new", LAPTOP);
     const way = (name) => page.getByRole("radio", { name }).check();
     await choose(page, "Photo safari");
     await card(page, 0).click();
@@ -214,7 +215,7 @@ export const tests = {
   },
 
   async "a hunt code that was public is replaced when open joining ends, and no other"(stage) {
-    const page = await visitAdmin(stage, "/new", LAPTOP);
+    const page = await sharedAdmin(stage, "/new", LAPTOP);
     await choose(page, "Prize rush");
     await card(page, 0).click();
     await stage.picture(page, "templates-prize", { fullPage: true });

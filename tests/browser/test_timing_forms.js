@@ -2,11 +2,13 @@
 import assert from "node:assert/strict";
 
 import { answer, stationOf, takeTip } from "./harness/play_steps.js";
+import { sharedAdmin } from "./harness/shared_tabs.js";
 import { goTo, press, said, scoreIs, visitAdmin } from "./harness/steps.js";
 import { publishNew } from "./harness/template_steps.js";
 import { confirmFinish, resultTime, scoreDetails, stopwatch } from "./harness/timing_steps.js";
 
 const LAPTOP = { viewport: { width: 1400, height: 900 } };
+const IN_BERLIN = { ...LAPTOP, timezoneId: "Europe/Berlin" };
 
 const field = (page, label) => page.getByLabel(label, { exact: true });
 const section = (page, name) => page.locator(".editor-bar").getByRole("link", { name }).click();
@@ -35,7 +37,7 @@ export const singleNode = true;
 
 export const tests = {
   async "a hunt gets a timer with a limit, and divisions whose ids outlast their titles"(stage) {
-    const page = await visitAdmin(stage, "/new", LAPTOP);
+    const page = await sharedAdmin(stage, "/new", IN_BERLIN);
     await page.getByRole("button", { name: "QR hunt" }).click();
     await section(page, "Times and rules");
     const timer = field(page, "Time each player or team");
@@ -106,7 +108,7 @@ export const tests = {
   },
 
   async "a calendar opens a station each day across a change of the clocks, and its finale waits for any two"(stage) {
-    const page = await visitAdmin(stage, "/new", { ...LAPTOP, timezoneId: "Europe/Berlin" });
+    const page = await sharedAdmin(stage, "/new", IN_BERLIN);
     await page.getByRole("button", { name: "Advent calendar" }).click();
     await section(page, "Times and rules");
     await field(page, "First day and time").fill("2030-03-29T07:00");
