@@ -55,8 +55,8 @@ async function teamsIn({ cluster }, hunt, names) {
   return Promise.all(names.map(create));
 }
 
-const phoneOf = async (stage, { node, hunt, token }) =>
-  open(await stage.profile(), `${node.url}/play/${hunt}#t=${token}`);
+const phoneOf = async (stage, { node, hunt, token }, options) =>
+  open(await stage.profile(options), `${node.url}/play/${hunt}#t=${token}`);
 
 /** One request of a team's phone, which is then locked. Resolves to its status. */
 const requestAs = (page, { path, token }, part = "") =>
@@ -81,23 +81,14 @@ async function withLeaderOf({ cluster }, team, story) {
   }
 }
 
-/** Seven stations. In the editor, the teacher gives the first a card too, and has phones load them all. */
-async function prepareRally(stage) {
-  const treasures = ["Gym", "Pond", "Oak", "Gate", "Lab", "Hall", "Shed"].map((title, at) => ({
+/** A route of stations that have a card and a question each, and that phones load in advance. */
+async function prepareRally(stage, length) {
+  const stations = ["Gym", "Pond", "Oak", "Gate", "Lab", "Hall", "Shed"].slice(0, length).map((title, at) => ({
     ...{ id: title.toLowerCase(), title, hint: `Go to the ${title}.`, points: 10 },
-    ...{ question: "What is on the sign?", answers: [`${title} sign`], scan: at > 0 ? `CARD000${at}` : undefined },
+    ...{ question: "What is on the sign?", answers: [`${title} sign`], scan: `CARD000${at}` },
   }));
-  const route = { order: "rotate", stations: treasures.map(({ id }) => id) };
-  const teams = await teamsIn(stage, rallyOf("offline", treasures, { route }), ["Owls", "Foxes"]);
-  const editor = await visitAdmin(stage, "/edit/offline");
-  await editor.locator(".station-name").getByText("Gym", { exact: true }).click();
-  await editor.getByLabel("Scan a card first").check();
-  await editor.getByRole("link", { name: "Route and map", exact: true }).click();
-  await editor.getByLabel("Load all stations in advance").check();
-  await press(editor, "Publish");
-  await said(editor, "Version 2");
-  await editor.close();
-  return { teams, stations: (await teams[0].node.ask("GET", "/v1/hunts/offline")).treasures };
+  const route = { order: "rotate", ahead: 64, stations: stations.map(({ id }) => id) };
+  return { teams: await teamsIn(stage, rallyOf("offline", stations, { route }), ["Owls", "Foxes"]), stations };
 }
 
 /** Resolves to the team's phone, on which the stations' answers wait for a signal. */
@@ -132,7 +123,10 @@ async function creditFoxes(stage, page, phone) {
   await confirm(page, "Count as found");
   await said(page, "2 finds counted.");
   await eventually(phone, phone.locator(".score strong").getByText("30", { exact: true }));
-  await page.reload();
+  const { hash } = new URL(page.url());
+  await goTo(page, "/edit/offline");
+  await page.locator(".editor-page").waitFor();
+  await goTo(page, hash);
   await waitUntil("three counted answers", async () => (await late.locator(".counted").count()) === 3);
 }
 
@@ -150,43 +144,46 @@ async function releaseSolutions(stage, page, team) {
   await waitUntil("the solutions to be hidden", isAnswered(403));
 }
 
-export const tests = {
-  async "answers saved offline count after End now, and by hand after Stop waiting, although a node dies"(stage) {
-    const { teams, stations } = await prepareRally(stage);
-    const [owls, foxes] = teams;
-    const link = await inviteOrganiser(stage, "offline");
-    await withLeaderOf(stage, owls, async (leader, node) => {
-      const [owlsPhone, foxesPhone, page] = await Promise.all([
-        playOffline(stage, owls, stations),
-        playOffline(stage, foxes, [...stations.slice(0, 3), { ...stations[3], answers: ["Exit"] }]),
-        phoneAt(stage, link, "/hunt/offline/reveal", { node }),
-      ]);
-      await stage.cluster.kill(leader);
-      await press(page, "End now…");
-      assert.ok(await page.getByLabel("Wait 5 minutes for phones without a signal").isChecked());
-      await look(stage, page, "end");
-      await confirm(page, "End now");
-      await page.getByText("Not seen since the end: Foxes, Owls").waitFor();
-      await look(stage, page, "waiting");
-      // An impatient reveal does not end the wait.
-      await press(page, "Reveal now…");
-      await confirm(page, "Reveal anyway");
-      await said(page, "Result revealed.");
-      await owlsPhone.context().setOffline(false);
-      await scoreIs(owlsPhone, "70");
-      await eventually(owlsPhone, page.getByText("Not seen since the end: Foxes", { exact: true }));
-      assert.equal(await page.getByRole("button", { name: "Release the solutions" }).count(), 0);
+async function endWhileOffline(stage, length) {
+  const { teams, stations } = await prepareRally(stage, length);
+  const [owls, foxes] = teams;
+  const link = await inviteOrganiser(stage, "offline");
+  await withLeaderOf(stage, owls, async (leader, node) => {
+    const [owlsPhone, foxesPhone, page] = await Promise.all([
+      playOffline(stage, owls, stations),
+      playOffline(stage, foxes, [...stations.slice(0, 3), { ...stations[3], answers: ["Exit"] }]),
+      phoneAt(stage, link, "/hunt/offline/reveal", { node }),
+    ]);
+    await stage.cluster.kill(leader);
+    await press(page, "End now…");
+    assert.ok(await page.getByLabel("Wait 5 minutes for phones without a signal").isChecked());
+    await look(stage, page, "end");
+    await confirm(page, "End now");
+    await page.getByText("Not seen since the end: Foxes, Owls").waitFor();
+    await look(stage, page, "waiting");
+    // An impatient reveal does not end the wait.
+    await press(page, "Reveal now…");
+    await confirm(page, "Reveal anyway");
+    await said(page, "Result revealed.");
+    await owlsPhone.context().setOffline(false);
+    await scoreIs(owlsPhone, String(10 * length));
+    await eventually(owlsPhone, page.getByText("Not seen since the end: Foxes", { exact: true }));
+    assert.equal(await page.getByRole("button", { name: "Release the solutions" }).count(), 0);
 
-      await press(page, "Stop waiting…");
-      await page.getByRole("dialog").getByText("Not seen since the end: Foxes", { exact: true }).waitFor();
-      await look(stage, page, "stop-waiting");
-      await confirm(page, "Stop waiting");
-      await said(page, "The results are final.");
-      await foxesPhone.context().setOffline(false);
-      await creditFoxes(stage, page, foxesPhone);
-      await releaseSolutions(stage, page, owls);
-    });
-  },
+    await press(page, "Stop waiting…");
+    await page.getByRole("dialog").getByText("Not seen since the end: Foxes", { exact: true }).waitFor();
+    await look(stage, page, "stop-waiting");
+    await confirm(page, "Stop waiting");
+    await said(page, "The results are final.");
+    await foxesPhone.context().setOffline(false);
+    await creditFoxes(stage, page, foxesPhone);
+    await releaseSolutions(stage, page, owls);
+  });
+}
+
+export const tests = {
+  "answers saved offline count after End now, and by hand after Stop waiting, although a node dies": (stage) =>
+    endWhileOffline(stage, 4),
 
   async "the count of ready teams outlives their leader, and the big screen's lobby starts the hunt"(stage) {
     const names = ["Owls", "Foxes", "Hares", "Red Squirrels", "Wrens"];
@@ -195,7 +192,7 @@ export const tests = {
     await withLeaderOf(stage, foxes, async (leader, node) => {
       const page = await visitAdmin(stage, "/hunt/ready/invite", { node });
       await page.getByRole("heading", { name: "0 of 5 teams ready" }).waitFor();
-      await inLobby(await phoneOf(stage, { ...owls, node }), "Owls");
+      await inLobby(await phoneOf(stage, { ...owls, node }, { serviceWorkers: "block" }), "Owls");
       for (const team of [foxes, hares]) assert.equal(await requestAs(page, team), 200);
       await page.getByRole("heading", { name: "3 of 5 teams ready" }).waitFor();
       await look(stage, page, "ready");
@@ -284,6 +281,8 @@ export const tests = {
 };
 
 export const longTests = {
+  "seven answers saved offline count after End now": (stage) => endWhileOffline(stage, 7),
+
   async "resuming a hunt whose end has passed during the pause waits for phones too"(stage) {
     const [owls] = await teamsIn(stage, rallyOf("storm", [PLANETS]), ["Owls"]);
     const claims = [{ player: owls.id, seq: 1, time_ms: Date.now(), treasure: "planets", answer: "Venus" }];

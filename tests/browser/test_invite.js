@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { cairnctl, cardLinkOf } from "./harness/cairnctl.js";
 import { waitUntil } from "./harness/nodes.js";
 import { assertPrints } from "./harness/printing.js";
-import { goTo, inviteOrganiser, open, Player, press, visitOrganiser } from "./harness/steps.js";
+import { ON_PHONE, sharedOrganiser } from "./harness/shared_tabs.js";
+import { goTo, inviteOrganiser, open, Player, press } from "./harness/steps.js";
 
 const TITLES = ["Gate", "Zoo", "Pond", "Oak", "Elm", "The old mill beyond the bridge ".repeat(5).trim()];
 
@@ -19,9 +20,8 @@ function rallyOf(hunt, order, more = {}) {
 
 async function visitInvite(stage, hunt) {
   await stage.cluster.play(hunt);
-  const context = await stage.profile({ deviceScaleFactor: 1 });
   const route = `/hunt/${hunt.hunt}/invite`;
-  return visitOrganiser(stage, await inviteOrganiser(stage, hunt.hunt), { route, context });
+  return sharedOrganiser(stage, await inviteOrganiser(stage, hunt.hunt), { route, ...ON_PHONE });
 }
 
 async function look(stage, page, name) {

@@ -3,11 +3,12 @@
  * ends on a podium that needs no correction.
  */
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 
 import { waitUntil } from "./harness/nodes.js";
 import { answer, rowOf, show, stationOf, takeTip } from "./harness/play_steps.js";
-import { eventually, goTo, openTab, poll, press, said, scoreIs, visit, visitAdmin } from "./harness/steps.js";
+import { eventually, goTo, openTab, Player, poll, press, said, scoreIs, visit, visitAdmin } from "./harness/steps.js";
 import { publishNew } from "./harness/template_steps.js";
 import { finishWith, scanCard, scanFinish, scanStart } from "./harness/timing_steps.js";
 
@@ -143,6 +144,22 @@ class Phone {
   }
 }
 
+/** A team that a back end speaks for. It starts, and answers the rally's question. */
+async function setOffWithoutPhone(stage, hunt, name) {
+  const [node] = stage.cluster.nodes;
+  const joined = await node.ask("POST", `/v1/hunts/${hunt.hunt}/join`, {
+    key: randomUUID(),
+    code: hunt.join.code,
+    name,
+  });
+  const player = new Player(node, hunt.hunt, joined.player);
+  const station = (title) => hunt.treasures.find((one) => one.title === title);
+  const find = (claim) => timed(async () => assert.equal(await player.claim(claim), "found"));
+  const started = await find({ code: station("Start").code });
+  await find({ treasure: station("Tree").id, answer: "oak" });
+  return { started, finish: () => find({ code: station("Finish").code }) };
+}
+
 export const singleNode = true;
 
 export const tests = {
@@ -156,9 +173,9 @@ export const tests = {
       return Object.assign(phone, { started: start });
     };
     const a = await setOff("Ants");
-    await (await setOff("Deer")).page.close();
+    await setOffWithoutPhone(stage, hunt, "Deer");
     await until(a.started.to + 6000);
-    const c = await setOff("Cats");
+    const c = await setOffWithoutPhone(stage, hunt, "Cats");
     await until(c.started.to + 2000);
     const b = await setOff("Bees");
     await b.page.context().setOffline(true);
@@ -176,14 +193,12 @@ export const tests = {
       await confirm(admin, "Resume");
       await playIs(stage, hunt, "open");
     });
-    for (const phone of [a, c]) {
-      await poll(phone.page);
-      await phone.page
-        .getByText(/paused/i)
-        .first()
-        .waitFor({ state: "detached" });
-      phone.finished = await phone.finish();
-    }
+    await poll(a.page);
+    await a.page
+      .getByText(/paused/i)
+      .first()
+      .waitFor({ state: "detached" });
+    for (const team of [a, c]) team.finished = await team.finish();
     await b.page.context().setOffline(false);
     await poll(b.page);
     await b.page.getByText("Your finish is saved").waitFor({ state: "detached" });

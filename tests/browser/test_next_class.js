@@ -7,8 +7,9 @@ import { drawing } from "./harness/photos.js";
 import { answer, choose, inLobby, show, stationOf } from "./harness/play_steps.js";
 import { assertPrints } from "./harness/printing.js";
 import { showsQrCodeOf } from "./harness/qr.js";
+import { sharedAdmin, sharedOrganiser } from "./harness/shared_tabs.js";
 import { eventually, goTo, huntOf, inviteOrganiser, open, Player, press, said } from "./harness/steps.js";
-import { scoreIs, visit, visitAdmin, visitOrganiser } from "./harness/steps.js";
+import { scoreIs, visit } from "./harness/steps.js";
 
 const LAPTOP = { viewport: { width: 1400, height: 900 } };
 const JOIN_CODE = "K7CX-M4PH-RT34";
@@ -36,11 +37,15 @@ async function look(stage, page, name, fullPage = true) {
   await stage.picture(page, `class-${name}`, { fullPage });
 }
 
+async function enterCode(page, text) {
+  await page.getByLabel("Link or code").fill(text);
+  await press(page, "Open");
+}
+
 /** Types a code on the start page of a new phone. */
 async function typeCode(stage, text) {
   const page = await visit(stage, await newPhone(stage), "/");
-  await page.getByLabel("Link or code").fill(text);
-  await press(page, "Open");
+  await enterCode(page, text);
   return page;
 }
 
@@ -68,16 +73,12 @@ async function askToRunAgain(page, id) {
 
 async function firstClass(stage, page, cards) {
   const [home, ...others] = stage.cluster.nodes;
-  const [bears, foxes] = [
-    await open(await newPhone(stage), cards.Bears.link),
-    await open(await newPhone(stage), cards.Foxes.link),
-  ];
+  const bears = await open(await newPhone(stage), cards.Bears.link);
   const typed = cards.Owls.code.toLowerCase().replaceAll("-", " ").replaceAll("0", "o").replaceAll("1", "l");
   const owls = await typeCode(stage, typed);
-  await Promise.all([inLobby(bears, "Bears"), inLobby(foxes, "Foxes"), inLobby(owls, "Owls")]);
-  const ready = page.getByRole("heading", { name: "3 of 5 teams ready" });
+  await Promise.all([inLobby(bears, "Bears"), inLobby(owls, "Owls")]);
+  const ready = page.getByRole("heading", { name: "2 of 5 teams ready" });
   await ready.waitFor();
-  await foxes.close();
 
   const { ranges } = await home.ask("GET", "/v1/cluster");
   const victim = others.find((node) => ranges.some(({ leader }) => leader === node.name)) ?? others[0];
@@ -101,7 +102,7 @@ export const tests = {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(rallyOf("science"));
     const link = await inviteOrganiser(stage, "science");
-    const page = await visitOrganiser(stage, link, { route: "/hunt/science/invite", ...LAPTOP });
+    const page = await sharedOrganiser(stage, link, { route: "/hunt/science/invite", ...LAPTOP });
     await press(page, "Add teams…");
     await page.getByLabel("Team names").fill(TEAMS.join("\n"));
     await press(page, "Add teams");
@@ -164,11 +165,16 @@ export const tests = {
     await eventually(bears, bears.getByRole("heading", { name: "Scan your card" }));
     await bears.goto(cards.Bears.link);
     await inLobby(bears, "Bears");
-    await inLobby(await typeCode(stage, cards.Foxes.code), "Foxes");
-    for (const { link, code } of [lost, cards.Hares]) {
-      const phone = await typeCode(stage, code);
-      await phone.getByText("Code not recognised.").waitFor();
-      if (code === lost.code) await look(stage, phone, "wrong-code");
+    const foxes = await typeCode(stage, lost.code);
+    await foxes.getByText("Code not recognised.").waitFor();
+    await look(stage, foxes, "wrong-code");
+    await assert.rejects(home.ask("POST", "/v1/enter", { code: cards.Hares.code }), /wrong_code/);
+    await enterCode(foxes, cards.Foxes.code);
+    await inLobby(foxes, "Foxes");
+    for (const [phone, { link }] of [
+      [foxes, lost],
+      [bears, cards.Hares],
+    ]) {
       await phone.goto(link);
       await phone.getByText("This card or link no longer works.").waitFor();
     }
@@ -183,7 +189,7 @@ export const tests = {
     const hunt = rallyOf("forms", { route, ...ended });
     const extra = (i) => ({ id: `x${i}`, title: `Extra ${i}`, code: `K7QXM2PLRA4${i}`, points: 1, requires: ["time"] });
     await stage.cluster.play({ ...hunt, treasures: [...hunt.treasures, ...[1, 2, 3, 4, 5, 6, 7].map(extra)] });
-    const page = await visitOrganiser(stage, await inviteOrganiser(stage, "forms"), {
+    const page = await sharedOrganiser(stage, await inviteOrganiser(stage, "forms"), {
       route: "/edit/forms",
       ...LAPTOP,
     });
@@ -249,24 +255,22 @@ export const tests = {
     const fair = (more) =>
       huntOf("fair-rpfpgmdd", { listed: false, join: { code: "CDFGHJKMNPRT", max: 1, open: true }, ...more });
     await stage.cluster.play(fair());
-    const admin = await visitAdmin(stage, "/hunt/fair-rpfpgmdd/invite");
+    const admin = await sharedAdmin(stage, "/hunt/fair-rpfpgmdd/invite");
     await admin.getByText(`open ${host} and enter CDFG-HJKM-NPRT`).waitFor();
     await admin.getByRole("link", { name: "Print poster" }).click();
     await admin.locator(".poster").getByText(host, { exact: true }).waitFor();
     await look(stage, admin, "poster");
     const code = await admin.locator(".poster code").innerText();
-    await admin.close();
+    await stage.sharedTabs.release();
     const screen = await visit(stage, await stage.screen(), "/screen/fair-rpfpgmdd");
     await showsQrCodeOf(screen, `${home.url}/play/fair-rpfpgmdd`);
     assert.deepEqual(await screen.locator(".join :is(.address, b)").allInnerTexts(), [host, code]);
     await look(stage, screen, "screen", false);
 
-    const phone = await typeCode(stage, code);
-    await phone.getByLabel("Your name").fill("Mia");
-    await press(phone, "Start");
+    const { hunt } = await home.ask("POST", "/v1/enter", { code });
+    await home.ask("POST", `/v1/hunts/${hunt}/join`, { key: randomUUID(), name: "Mia" });
     await screen.getByText("All places are taken").waitFor();
     assert.equal(await screen.locator(".qr").count(), 0);
-    await phone.close();
 
     const announce = async (text) => {
       await home.ask("PUT", "/v1/hunts/fair-rpfpgmdd/message", { text });
@@ -298,7 +302,7 @@ export const longTests = {
     await stage.cluster.play(
       rallyOf("ended", { lobby: undefined, closes_at: new Date().toISOString(), late_ms: 600_000 }),
     );
-    const page = await visitOrganiser(stage, await inviteOrganiser(stage, "ended"));
+    const page = await sharedOrganiser(stage, await inviteOrganiser(stage, "ended"));
     const dialog = await askToRunAgain(page, "ended");
     await dialog.getByText("still waiting for phones").waitFor();
     await dialog.getByLabel("Keep the teams and their cards").check();
@@ -330,7 +334,7 @@ export const longTests = {
     const join = () => home.ask("POST", "/v1/hunts/crowd/join", { key: randomUUID() });
     for (let batch = 0; batch < 20; batch++) await Promise.all(Array.from({ length: 50 }, join));
     await waitUntil("the board", async () => (await home.ask("GET", "/v1/hunts/crowd/leaderboard")).players === 1001);
-    const page = await visitAdmin(stage, `/hunt/crowd/team-cards=${id}`);
+    const page = await sharedAdmin(stage, `/hunt/crowd/team-cards=${id}`);
     const link = (await page.locator(".link-text").textContent()).trim();
     assert.match(link, /#t=p1\.[\w-]+$/);
     await assertPrints(page, "class-crowd", "A4", [[link]]);

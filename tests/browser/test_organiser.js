@@ -1,7 +1,8 @@
 /** Organiser links: the administrator issues, replaces and revokes them, and an organiser sees only their hunt. */
 import assert from "node:assert/strict";
 
-import { huntOf, inviteOrganiser, Player, press, visit, visitAdmin, visitOrganiser } from "./harness/steps.js";
+import { followLink, PHONE_SIZE, sharedAdmin, sharedOrganiser } from "./harness/shared_tabs.js";
+import { goTo, huntOf, inviteOrganiser, Player, press, visit, visitOrganiser } from "./harness/steps.js";
 
 /** Reads the link from the dialog that shows it, and closes the dialog. Resolves to the link's path. */
 async function takeLink(admin) {
@@ -15,7 +16,7 @@ export const singleNode = true;
 export const tests = {
   async "a link opens one hunt until it is replaced or revoked"(stage) {
     await stage.cluster.play(huntOf("next-door", { title: "Next door" }));
-    const admin = await visitAdmin(stage, "/");
+    const admin = await sharedAdmin(stage, "/");
     await press(admin, "Invite an organiser…");
     await admin.getByLabel("Name of the hunt").fill("Fête <b>5B</b>");
     await admin.getByLabel("Maximum number of players").fill("40");
@@ -36,11 +37,12 @@ export const tests = {
     // The link as a messenger may pass it on.
     const context = await stage.profile();
     const paths = new Set();
-    context.on("request", (request) => paths.add(new URL(request.url()).pathname));
+    const record = (request) => paths.add(new URL(request.url()).pathname);
+    context.on("request", record);
     const page = await visitOrganiser(stage, `${link.replace("&", "%26")}).`, { context });
     assert.equal(new URL(page.url()).hash, `#/edit/${id}`);
     for (const route of ["#/", "#/cluster", "#/new", "#/hunt/next-door", "#/edit/next-door"]) {
-      await page.evaluate((hash) => (location.hash = hash), route);
+      await goTo(page, route);
       await page.waitForURL(`**/admin#/edit/${id}`);
     }
     await page.getByRole("heading", { level: 1 }).waitFor();
@@ -48,9 +50,7 @@ export const tests = {
     // The one exception tells the page which nodes to fail over to.
     const foreign = [...paths].filter((path) => !/^\/(admin$|pages\/)/.test(path) && !path.includes(`/hunts/${id}`));
     assert.deepEqual(foreign, ["/v1/cluster"]);
-
-    const later = await visit(stage, context, "/admin");
-    await later.waitForURL(`**/admin#/edit/${id}`);
+    context.off("request", record);
 
     const card = admin.getByRole("listitem").filter({ hasText: "Fête <b>5B</b>" });
     await card.getByRole("button", { name: "Organiser link…" }).click();
@@ -60,19 +60,20 @@ export const tests = {
     await admin.getByLabel("Maximum number of players").fill("60");
     await press(admin, "Replace link");
     const second = await takeLink(admin);
-    await later.reload();
-    await later.getByRole("heading", { name: "This link does not work" }).waitFor();
-    await stage.accessible(later);
-    await stage.picture(later, "organiser-rejected");
-    await later.goto(stage.cluster.nodes[0].url + second);
-    await later.waitForURL(`**/admin#/edit/${id}`);
+    await page.reload();
+    await page.getByRole("heading", { name: "This link does not work" }).waitFor();
+    await stage.accessible(page);
+    await stage.picture(page, "organiser-rejected");
+    await followLink(page, second);
+    await page.waitForURL(`**/admin#/edit/${id}`);
+    await page.locator(".editor-page").waitFor();
 
     await card.getByRole("button", { name: "Organiser link…" }).click();
     await press(admin, "Revoke link");
     await admin.getByText("Organiser link revoked.").waitFor();
     await stage.picture(admin, "organiser-hunts");
-    await later.reload();
-    await later.getByRole("heading", { name: "This link does not work" }).waitFor();
+    await followLink(page, second);
+    await page.getByRole("heading", { name: "This link does not work" }).waitFor();
 
     await admin.getByRole("link", { name: "Cluster" }).click();
     await admin.getByText("Last backup").waitFor();
@@ -84,19 +85,20 @@ export const tests = {
     await stage.cluster.play(huntOf("kept", { join: { code: "TENT", max: 30 } }));
     const replaced = await inviteOrganiser(stage, "kept");
     const link = await inviteOrganiser(stage, "kept");
-    const context = await stage.screen();
-    const page = await visitOrganiser(stage, link, { context });
+    const page = await sharedOrganiser(stage, link);
     const stored = () => page.evaluate(() => Object.entries(localStorage).filter(([key]) => /organiser/.test(key)));
     const before = (await stored()).sort();
     assert.equal(before.length, 2);
     for (const bad of [link.slice(0, -1), replaced]) {
-      const other = await visit(stage, context, bad);
-      await other.getByRole("link", { name: "Winners" }).waitFor();
+      const rejected = page.waitForResponse((one) => one.url().endsWith("/kept") && one.status() === 401);
+      await followLink(page, bad);
+      await rejected;
+      await page.getByRole("link", { name: "Winners" }).waitFor();
       assert.deepEqual((await stored()).sort(), before, bad);
-      await other.waitForURL("**/admin#/hunt/kept");
+      await page.waitForURL("**/admin#/hunt/kept");
     }
-    const stranger = await visit(stage, context, "/admin#hunt=unknown&o=o1.x");
-    await stranger.getByRole("heading", { name: "This link does not work" }).waitFor();
+    await followLink(page, "#hunt=unknown&o=o1.x");
+    await page.getByRole("heading", { name: "This link does not work" }).waitFor();
     assert.deepEqual((await stored()).sort(), before);
   },
 
@@ -115,16 +117,17 @@ export const tests = {
 
   async "a link that could not be checked survives a reload, and is stored once it is accepted"(stage) {
     await stage.cluster.play(huntOf("tunnel", { join: { code: "TENT", max: 30 } }));
-    const context = await stage.screen();
+    const page = await stage.sharedTabs.take(stage);
     const down = (route) => route.fulfill({ status: 503, headers: { "Access-Control-Allow-Origin": "*" } });
-    await context.route("**/v1/hunts/tunnel", down);
-    const page = await visit(stage, context, await inviteOrganiser(stage, "tunnel"));
+    await page.route("**/v1/hunts/tunnel", down);
+    await followLink(page, await inviteOrganiser(stage, "tunnel"));
+    await page.getByText("This desk link").waitFor({ state: "detached" });
     await page.getByRole("button", { name: "Try again" }).waitFor();
     assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /o1\./);
-    await context.unroute("**/v1/hunts/tunnel");
+    await page.unroute("**/v1/hunts/tunnel");
     await page.reload();
     await page.waitForURL("**/admin#/hunt/tunnel");
-    await (await visit(stage, context, "/admin")).waitForURL("**/admin#/hunt/tunnel");
+    assert.match(await page.evaluate(() => localStorage.getItem("cairn-organiser-token-tunnel")), /^o1\./);
   },
 
   async "an organiser who has used up the hunt's corrections is told what still works"(stage) {
@@ -135,8 +138,7 @@ export const tests = {
     for (let i = 0; i < 20; i++)
       for (const method of ["PUT", "DELETE"]) await home.ask(method, `${anna.path}/ban`, { reason: "x".repeat(200) });
     const link = await inviteOrganiser(stage, "strict");
-    const context = await stage.profile();
-    const page = await visitOrganiser(stage, link, { context, route: `#/hunt/strict/${anna.id}` });
+    const page = await sharedOrganiser(stage, link, { ...PHONE_SIZE, route: `#/hunt/strict/${anna.id}` });
     await page.getByLabel("to deduct").fill("5");
     await press(page, "Apply");
     await page.getByText("No more corrections can be stored for this player").waitFor();
@@ -149,7 +151,7 @@ export const tests = {
 
   async "a quota that the cluster may not hold gets a warning with the link"(stage) {
     await stage.cluster.play(huntOf("stadium", { title: "Stadium", join: { code: "TENT", max: 30 } }));
-    const admin = await visitAdmin(stage, "/");
+    const admin = await sharedAdmin(stage, "/");
     const card = admin.getByRole("listitem").filter({ hasText: "Stadium" });
     await card.getByRole("button", { name: "Organiser link…" }).click();
     await admin.getByLabel("Maximum number of players").fill("1000000");
@@ -163,8 +165,7 @@ export const tests = {
 
   async "a throttled change is repeated after a short wait, and explained at a long one"(stage) {
     await stage.cluster.play(huntOf("hasty", { join: { code: "TENT", max: 30 } }));
-    const context = await stage.profile();
-    const page = await visitOrganiser(stage, await inviteOrganiser(stage, "hasty"), { context });
+    const page = await sharedOrganiser(stage, await inviteOrganiser(stage, "hasty"), PHONE_SIZE);
     const throttle = (seconds) => (route) =>
       route.fulfill({
         status: 429,
@@ -174,11 +175,11 @@ export const tests = {
       });
     await page.getByRole("button", { name: "Message" }).click();
     await page.getByLabel("Shown on all phones and screens").fill("Storm");
-    await context.route(/\/message$/, throttle(150), { times: 1 });
+    await page.route(/\/message$/, throttle(150), { times: 1 });
     await press(page, "Send");
     await page.getByText("You have made too many changes in a short time. Try again in 3 minutes.").waitFor();
     await stage.picture(page, "organiser-throttled");
-    await context.route(/\/message$/, throttle(1), { times: 1 });
+    await page.route(/\/message$/, throttle(1), { times: 1 });
     await press(page, "Send");
     await page.getByRole("dialog").waitFor({ state: "detached" });
     await page.getByText("Storm", { exact: true }).waitFor();
@@ -186,10 +187,9 @@ export const tests = {
 
   async "signing out removes the link from every tab of the browser"(stage) {
     await stage.cluster.play(huntOf("shared-laptop", { join: { code: "TENT", max: 30 } }));
-    const context = await stage.screen();
-    const page = await visitOrganiser(stage, await inviteOrganiser(stage, "shared-laptop"), { context });
+    const page = await sharedOrganiser(stage, await inviteOrganiser(stage, "shared-laptop"));
     assert.equal(new URL(page.url()).hash, "#/hunt/shared-laptop");
-    const other = await visit(stage, context, "/admin#/edit/shared-laptop");
+    const other = await visit(stage, page.context(), "/admin#/edit/shared-laptop");
     await other.getByRole("button", { name: "Publish" }).waitFor();
     await press(page, "Sign out");
     await page.getByRole("dialog").getByText("To return, open the organiser link").waitFor();
@@ -204,7 +204,7 @@ export const tests = {
     await page.getByRole("heading", { name: "Sign in" }).waitFor();
     await stage.picture(page, "admin-sign-in");
     assert.doesNotMatch(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage])), /o1\./);
-    await other.reload();
+    await goTo(other, "/");
     await other.getByRole("heading", { name: "This link does not work" }).waitFor();
   },
 };

@@ -2,15 +2,18 @@
 import assert from "node:assert/strict";
 import { createHash, randomUUID } from "node:crypto";
 
-import { assertSameExport, fits, past, phoneAt } from "./harness/finale_steps.js";
+import { assertSameExport, fits, past } from "./harness/finale_steps.js";
 import { waitUntil } from "./harness/nodes.js";
 import { drawing } from "./harness/photos.js";
 import { claimPin } from "./harness/plan_steps.js";
 import { rowOf } from "./harness/play_steps.js";
+import { ON_PHONE, sharedAdmin, sharedOrganiser } from "./harness/shared_tabs.js";
 import { eventually, huntOf, inviteOrganiser, join, phoneIn, press, said, scoreIs, storedMe } from "./harness/steps.js";
-import { visit, visitAdmin } from "./harness/steps.js";
+import { visit } from "./harness/steps.js";
 
 const RESET = "The organiser has started this hunt again.";
+
+const TABLET = { ...ON_PHONE, viewport: { width: 1280, height: 720 } };
 
 const smallHunt = (id, more) => huntOf(id, { join: { code: "TENT", max: 30 }, ...more });
 
@@ -45,11 +48,13 @@ async function awaitRun(node, id) {
   await waitUntil("the run", async () => Number((await node.ask("GET", "/v1/cluster")).epoch) >= active_from_epoch);
 }
 
+export const singleNode = true;
+
 export const tests = {
   async "an organiser is warned of reopening, exports, and runs the hunt again with last week's devices"(stage) {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(smallHunt("weekly"));
-    const phone = await phoneIn(stage, "weekly", "Foxes");
+    const phone = await phoneIn(stage, "weekly", "Foxes", { serviceWorkers: "block" });
     await claimPin(phone.page, "Crane");
     await said(phone.page, "Found: Crane.");
     await queueFind(phone);
@@ -59,7 +64,8 @@ export const tests = {
     // As while a range is lost: no later board is final, so none replaces the podium.
     await screen.evaluate(dropFromJson, "final");
 
-    const page = await phoneAt(stage, await inviteOrganiser(stage, "weekly"), "#/edit/weekly/times");
+    const link = await inviteOrganiser(stage, "weekly");
+    const page = await sharedOrganiser(stage, link, { route: "#/edit/weekly/times", ...ON_PHONE });
     await page.getByLabel("End", { exact: true }).fill("2090-01-01T12:00");
     await press(page, "Publish");
     await page.getByRole("dialog", { name: "Reopen the hunt?" }).waitFor();
@@ -114,22 +120,24 @@ export const tests = {
     await queueFind(phone);
     await phone.page.close();
 
-    const admin = await visitAdmin(stage, "/hunt/twice");
+    const admin = await sharedAdmin(stage, "/hunt/twice", TABLET);
     await admin.locator(".dock").waitFor();
     assert.equal(await admin.getByRole("link", { name: "Run again" }).count(), 0, "offered before the end");
     await admin.getByRole("link", { name: "Export" }).click();
-    await admin.evaluate(() => {
+    const restoreFetch = await admin.evaluateHandle(() => {
       const { fetch } = window;
       window.fetch = async (url, options) => {
         const response = await fetch(url, options);
         if (!`${url}`.endsWith("/runs") || !response.ok) return response;
         throw new TypeError("the response was lost");
       };
+      return () => void (window.fetch = fetch);
     });
     const dialog = await askToRunAgain(admin);
     await dialog.getByText("The hunt has not ended.").waitFor();
     await press(dialog, "Run again");
     await said(admin, "The hunt is ready for new players.");
+    await restoreFetch.evaluate((restore) => restore());
     await awaitRun(home, "twice");
 
     await context.setOffline(false);
@@ -142,14 +150,14 @@ export const tests = {
 
   async "a duplicate has the stations and pictures, and its own hunt code"(stage) {
     const [home] = stage.cluster.nodes;
-    const admin = await visitAdmin(stage, "/");
+    const admin = await sharedAdmin(stage, "/cluster", TABLET);
     const { buffer } = await drawing(admin, { width: 200, height: 200 });
     const logo = createHash("sha256").update(buffer).digest("hex");
     const stations = ["crane", "lighthouse"];
     const route = { order: "rotate", stations, starts: { [randomUUID()]: "crane" } };
     await stage.cluster.play(smallHunt("original", { title: "Class 5B", look: { logo }, route }));
     await home.ask("PUT", `/v1/hunts/original/files/${logo}`, buffer);
-    await admin.reload();
+    await admin.getByRole("link", { name: "Hunts" }).click();
     await press(admin.getByRole("listitem").filter({ hasText: "Class 5B" }), "Duplicate…");
     assert.equal(await admin.getByLabel("Name of the copy").inputValue(), "Class 5B (copy)");
     await look(stage, admin, "duplicate-dialog");

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 
-import { goTo, huntOf, inviteOrganiser, Player, visitAdmin, visitOrganiser } from "./harness/steps.js";
+import { PHONE_SIZE, sharedAdmin, sharedOrganiser } from "./harness/shared_tabs.js";
+import { goTo, huntOf, inviteOrganiser, Player } from "./harness/steps.js";
 
-const PHONE = { viewport: { width: 360, height: 740 } };
 const PICTURE = Buffer.concat([Buffer.from("\x89PNG\r\n\x1a\n", "latin1"), Buffer.alloc(300_000)]);
 
 const cardOf = (page, id) => page.getByRole("listitem").filter({ has: page.getByText(id, { exact: true }) });
@@ -28,7 +28,7 @@ export const tests = {
     for (const treasure of ["crane", "lighthouse", "old-mill"]) await ada.find(treasure);
     await node.ask("PUT", `${ada.path}/adjustments/quiz`, { points: 5, by: "Ana" });
 
-    const organiser = await visitOrganiser(stage, link, { route: `#/edit/${twin}/players` });
+    const organiser = await sharedOrganiser(stage, link, { route: `#/edit/${twin}/players` });
     await organiser.getByText("Only the administrator can list the hunt").waitFor();
     assert.equal(await organiser.getByLabel("List the hunt on the start page").count(), 0);
     await stage.picture(organiser, "organiser-listing", { fullPage: true });
@@ -36,14 +36,15 @@ export const tests = {
       organiser.evaluate(
         async ([path, body]) => {
           const { send } = await import("/pages/admin-api.js");
-          await send("PUT", path, Array.isArray(body) ? new Blob([new Uint8Array(body)]) : body);
+          await send("PUT", path, typeof body === "string" ? new Blob([Uint8Array.fromBase64(body)]) : body);
         },
         [path, body],
       );
     await asOrganiser(`${ada.path}/adjustments/dog`, { points: 7, by: "Ana (administrator)" });
-    await asOrganiser(`/v1/hunts/${twin}/files/${createHash("sha256").update(PICTURE).digest("hex")}`, [...PICTURE]);
+    const hash = createHash("sha256").update(PICTURE).digest("hex");
+    await asOrganiser(`/v1/hunts/${twin}/files/${hash}`, PICTURE.toString("base64"));
 
-    const admin = await visitAdmin(stage, "/");
+    const admin = await sharedAdmin(stage, "/");
     await cardOf(admin, twin).getByText("1 (0.3\u00a0MB)").waitFor();
     await cardOf(admin, twin).getByText("Throttled changes").waitFor();
     await cardOf(admin, twin).getByText("has an organiser").waitFor();
@@ -62,7 +63,7 @@ export const tests = {
     await cardOf(admin, "rally").getByRole("button", { name: "Organiser link…" }).click();
     await admin.getByRole("heading", { name: /School rally.? \(rally\)/ }).waitFor();
 
-    const phone = await visitAdmin(stage, "/", { ...PHONE, locale: "de" });
+    const phone = await sharedAdmin(stage, "/", { ...PHONE_SIZE, language: "de" });
     await cardOf(phone, twin).getByText("2 von 2").waitFor();
     await assertFits(phone);
     await stage.picture(phone, "usage-cards-phone", { fullPage: true });
@@ -84,7 +85,7 @@ export const tests = {
   },
 
   async "a template keeps the listing that the administrator chose"(stage) {
-    const page = await visitAdmin(stage, "/");
+    const page = await sharedAdmin(stage, "/");
     await page.getByRole("heading", { name: "Hunts" }).waitFor();
     const listed = await page.evaluate(async () => {
       const { newHunt } = await import("/pages/admin-templates.js");
@@ -95,7 +96,7 @@ export const tests = {
 
   async "the cards say when ranges are left out"(stage) {
     await stage.cluster.play(huntOf("partial"));
-    const admin = await visitAdmin(stage, "/cluster");
+    const admin = await sharedAdmin(stage, "/cluster");
     await admin.route("**/v1/usage", (route) =>
       route.fulfill({
         json: {
