@@ -9,10 +9,18 @@ const OPEN = { code: "TENT", max: 10, open: true };
 const linkOf = (hunt) => `/play/${hunt}#j=TENT&guest=1`;
 const guestName = (page) => page.getByText(/^Guest \d{4}$/).textContent();
 
-/** Returns a set that receives the key of every join. Each key is one player. */
-function keysOf(context) {
+/** Resolves to a set that receives the key of every join. Each key is one player. */
+async function keysOf(context) {
   const keys = new Set();
-  context.on("request", (request) => request.url().endsWith("/join") && keys.add(request.postDataJSON().key));
+  await context.exposeFunction("recordJoin", (body) => void keys.add(JSON.parse(body).key));
+  // A listener for requests would also get those of each page load, which is slow.
+  await context.addInitScript(() => {
+    const { fetch } = window;
+    window.fetch = async (url, options) => {
+      if (`${url}`.endsWith("/join")) await window.recordJoin(options.body);
+      return fetch(url, options);
+    };
+  });
   return keys;
 }
 
@@ -34,7 +42,7 @@ export const tests = {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(huntOf("once", { join: OPEN, look: { welcome: "Ahoy" } }));
     const context = await stage.profile({ serviceWorkers: "block" });
-    const keys = keysOf(context);
+    const keys = await keysOf(context);
     await context.route("**/join", () => {}, { times: 1 });
     const page = await visit(stage, context, linkOf("once"));
     await waitUntil("the first attempt", () => keys.size > 0);
@@ -106,7 +114,7 @@ export const tests = {
     await Promise.all(Object.entries(hunts).map(([id, more]) => stage.cluster.play(huntOf(id, more))));
     await stage.cluster.nodes[0].ask("POST", "/v1/hunts/full/join", { key: "k".repeat(22), code: "TENT" });
     const context = await stage.profile({ serviceWorkers: "block" });
-    const keys = keysOf(context);
+    const keys = await keysOf(context);
     const page = await context.newPage();
     const shows = async (id, text) => {
       await page.goto(stage.cluster.nodes[0].url + linkOf(id));

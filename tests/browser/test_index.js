@@ -104,7 +104,8 @@ export const tests = {
     ]);
     const page = await visit(stage, await stage.profile({ serviceWorkers: "block" }), "/");
     const asked = [];
-    page.on("request", (request) => asked.push(request.url()));
+    const record = (request) => asked.push(request.url());
+    page.on("request", record);
     await page.getByRole("link", { name: "Play: Fete" }).waitFor();
     await enter(page, "cdfg hjkm nprt");
     await assertMessage(page, "advice", "Which hunt is this code for?");
@@ -120,6 +121,7 @@ export const tests = {
     await page.locator("a[href$=RT36]").first().waitFor();
     assert.equal(await choice.getAttribute("href"), "/play/club#j=K7CXM4PHRT36");
     assert.doesNotMatch((await page.content()) + asked.join(), /den-x4kq|lair|k7cx-m4ph/);
+    page.off("request", record);
     await stage.picture(page, "front-code");
     await enter(page, "¿?");
     await assertMessage(page, "error", "That is neither");

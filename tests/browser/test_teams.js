@@ -93,6 +93,7 @@ async function removeLastPhone(stage, pages, hunt, team) {
   await unaware.getByText("Waiting finds are sent once you open the new link").waitFor();
   assert.equal(await removed.getByRole("button", { name: /^Join as/ }).count(), 0);
   await stage.picture(removed, "team-removed");
+  await unaware.context().unroute(polls);
 
   const url = `--url=${stage.cluster.nodes[0].url}`;
   const [{ link }] = (await cairnctl(stage.cluster, "teams", "cards", hunt, team.name, url)).teams;
@@ -104,7 +105,8 @@ async function playFourPhones(stage, hunt, size) {
   const { cluster } = stage;
   await cluster.play(huntOf(hunt, { chain: size.chain, loose: size.actions + 3 }));
   const [team] = (await cairnctl(cluster, "teams", "add", hunt, "Foxes", `--url=${cluster.nodes[0].url}`)).teams;
-  const pages = await Promise.all(range(4).map(async () => scan(await stage.profile(), team.link)));
+  const options = { serviceWorkers: size.kills ? "allow" : "block" };
+  const pages = await Promise.all(range(4).map(async () => scan(await stage.profile(options), team.link)));
   for (const page of pages) await page.getByText("Foxes", { exact: true }).first().waitFor();
   const scoreAtCluster = (score) =>
     waitUntil(`a score of ${score}`, async () => {
