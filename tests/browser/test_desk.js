@@ -260,6 +260,7 @@ export const tests = {
     await organiser.locator(".events li", { hasText: "Mia" }).getByText("Prize handed over (Headphones)").waitFor();
 
     await cluster.restart(victim);
+    await b.reload();
     await press(b, "Sign out");
     await b.getByRole("dialog").getByText("scan the organiser’s desk link again").waitFor();
     await press(b.getByRole("dialog"), "Sign out");

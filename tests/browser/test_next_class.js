@@ -267,10 +267,12 @@ export const tests = {
     assert.deepEqual(await screen.locator(".join :is(.address, b)").allInnerTexts(), [host, code]);
     await look(stage, screen, "screen", false);
 
-    const { hunt } = await home.ask("POST", "/v1/enter", { code });
-    await home.ask("POST", `/v1/hunts/${hunt}/join`, { key: randomUUID(), name: "Mia" });
+    const phone = await typeCode(stage, code);
+    await phone.getByLabel("Your name").fill("Mia");
+    await press(phone, "Start");
     await screen.getByText("All places are taken").waitFor();
     assert.equal(await screen.locator(".qr").count(), 0);
+    await phone.close();
 
     const announce = async (text) => {
       await home.ask("PUT", "/v1/hunts/fair-rpfpgmdd/message", { text });
