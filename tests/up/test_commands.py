@@ -149,6 +149,7 @@ def test_up_prints_the_address_checks_failover_and_ends_with_half_a_screen(dev):
     assert "./dev up --no-streets" in output, output
     assert tile_servers() == {OSM}, tile_servers()
     check_photo(N2, N3)
+    wait_until("the rivals' finds", lambda: len(N1.get("/v1/hunts/island/leaderboard")[1]["entries"]) >= 8)
     board = N1.get("/v1/hunts/island/leaderboard")[1]["entries"]
     assert len(board) == 8 and all(entry["name"].endswith(" (bot)") for entry in board), board
     assert all("3600" in one.command() for one in (RIVALS, LOAD))
