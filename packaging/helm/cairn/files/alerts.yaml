@@ -56,9 +56,7 @@ groups:
       - alert: CairnNodeTooOld
         expr: |
           cairn_build_info
-            unless on (job, instance)
-              (cairn_level_known >= on (job) group_left () max by (job) (cairn_level))
-            and on (job) (max by (job) (cairn_level) > 1)
+            and on (job, instance) (cairn_level_known < on (job) group_left () max by (job) (cairn_level))
         for: 5m
         labels: { severity: warning }
         annotations:
