@@ -33,6 +33,7 @@ async function journey(stage) {
   await scoreMore(phone);
   await openTab(phone, "Ranking");
   await eventually(phone, phone.locator(".neighbours li.me"));
+  await eventually(phone, phone.locator(".neighbours li:not(.me)").first());
   const neighbours = await phone.locator(".neighbours li:not(.me) .what").allTextContents();
   assert.ok(neighbours.length > 0 && neighbours.every((name) => name.endsWith(" (bot)")), neighbours.join());
   await stage.picture(phone, "stranger-play", { fullPage: true });

@@ -385,7 +385,7 @@ TEST(a_frozen_board_from_before_its_derivation_stays_the_same)
     play_power_off(&play);
     sim->snapshot_bytes = 0;
     start_nodes();
-    for (uint32_t ms = 0; !(shows_frozen_board(0) & shows_frozen_board(2)); ms++) {
+    for (uint32_t ms = 0; shows_frozen_board(0) + shows_frozen_board(2) < 2; ms++) {
         assert_in_range(ms, 0, 10000);
         sim_run(sim, 1);
     }
