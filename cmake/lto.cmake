@@ -54,6 +54,10 @@ function(cairn_lto_programs)
             set(cache "${CAIRN_CACHE}/lto/${compiler_digest}/${program}")
             file(MAKE_DIRECTORY "${cache}")
             target_link_options(${program} PRIVATE "-flto-incremental=${cache}" -flto-incremental-cache-size=256)
+            # The key includes the working folder, so all checkouts give it the same name.
+            set(launcher env PWD=/proc/self/cwd)
+            set_target_properties(${program} PROPERTIES
+                C_LINKER_LAUNCHER "${launcher}" CXX_LINKER_LAUNCHER "${launcher}")
         endif()
     endforeach()
 endfunction()
