@@ -62,6 +62,7 @@ class Driver:
         self.process = subprocess.Popen(project.drivers[variant], cwd=project.folder, env=project.env,
                                         stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8")
         self._ids = itertools.count(1)
+        self._writing = threading.Lock()
         self._replies: dict[int, Future[Json]] = {}
         threading.Thread(target=self._read_replies, daemon=True).start()
 
@@ -87,7 +88,9 @@ class Driver:
     def start(self, client: Json, op: str, args: Json) -> Future[Json]:
         number = next(self._ids)
         reply = self._replies[number] = Future()
-        print(json.dumps({"id": number, "client": client, "op": op, "args": args}), file=self.process.stdin, flush=True)
+        with self._writing:  # Some cases call from several threads.
+            print(json.dumps({"id": number, "client": client, "op": op, "args": args}), file=self.process.stdin,
+                  flush=True)
         return reply
 
     def client(self, nodes: Sequence[str], token: str = "", **options: Any) -> "Client":

@@ -30,6 +30,7 @@ def release(folder):
         skip("the release is not built here")
     root = shutil.copytree(PREVIOUS / "source", Path(folder, "source"), symlinks=True,
                            ignore=shutil.ignore_patterns("*.[ch]", "*.xz", "*.cairn"))
+    shutil.copy(SOURCE / "tests/clients/driver.py", root / "tests/clients")  # The release's is not thread-safe.
     for link, target in {"build/browser": SOURCE / "build/browser",  # for the TypeScript compiler
                          **{"bin/" + name: Path(BIN, name) for name in ("cairnd", "cairn-load", "cairn-replay")},
                          **{"bin/" + name: PREVIOUS / "bin" / name for name in ("cairnctl", "cairn-relay")}}.items():
