@@ -247,7 +247,7 @@ export const longTests = {
     await press(await show(stationOf(page, "Lighthouse")), "Search here");
     await said(page, "Found: Lighthouse. 30 points!");
     await openTab(page);
-    await heading(page, "Your finds");
+    await heading(page, "1 of 5 found");
     await rowOf(page, "Lighthouse").and(page.locator(".is-done")).waitFor();
     await openTab(page, "More");
     await page.locator(".more").waitFor();
