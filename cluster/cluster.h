@@ -328,8 +328,8 @@ bool cluster_is_excluded(const struct cluster *cluster);
 /* Returns true while start-up is undecided and EVENT_OVERHEARD is useful. */
 bool cluster_listens(const struct cluster *cluster);
 
-/* Returns true if links to the EVENT_JOIN contacts are needed: the settings are unknown, or no
- * member named in the snapshot has been reached since the start. */
+/* Returns true if links to the EVENT_JOIN contacts are needed: the settings are unknown, or the
+ * members named in the snapshot have not logged this boot within JOIN_FALLBACK_MS. */
 bool cluster_needs_contacts(const struct cluster *cluster);
 
 /* Returns true while accepted requests are unfinished. */

@@ -32,7 +32,7 @@ struct joining {
     uint64_t contacts[CONTACTS_MAX]; /* for joining, or announcing a restart */
     uint32_t contact_count;
     uint32_t member_count; /* this many are node ids, the rest addresses */
-    bool in_touch;         /* has founded or reached the cluster since boot */
+    bool in_touch;         /* has founded the cluster, or seen it list this boot */
     uint64_t informed;     /* the last contact seen to have the member list, or 0 */
     uint64_t informed_ms;  /* when it was seen */
     uint64_t due_ms;       /* when to send the next JOIN or pull */

@@ -1,6 +1,8 @@
 /* tests/sim/cluster/step/nodes/test_discovery.c -- Founding a cluster through one host name, and
  * reconnecting through cluster.join. */
 #include "cluster/step/nodes/inquiry.h"
+#include "cluster/step/nodes/join.h"
+#include "cluster/step/replicas/replicas.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
 #include "tests/sim/lib/scenario.h"
@@ -189,7 +191,58 @@ TEST(nodes_with_snapshots_find_each_other_when_all_have_moved)
     for (uint32_t node = 0; node < 3; node++)
         roster_await_ready(&play, node);
     for (uint32_t node = 0; node < 3; node++)
-        assert_false(cluster_needs_contacts(core(node)));
+        SIM_AWAIT(sim, !cluster_needs_contacts(core(node)), 2 * JOIN_REQUEST_MS);
+    play_fini(&play);
+}
+
+static bool is_join_of(const struct message *message, uint32_t node)
+{
+    struct reader reader;
+    struct member member;
+    reader_init(&reader, message->join.member, message->join.bytes);
+    return member_decode(&member, &reader) && member.id == sim->members[node].id;
+}
+
+static enum sim_fate lose_all_addresses_but_the_third(const struct message *message)
+{
+    const bool arrives = message->kind == MESSAGE_WATERMARK || message->kind == MESSAGE_LEVEL ||
+                         message->kind == MESSAGE_GROUP ||
+                         (message->kind == MESSAGE_JOIN && is_join_of(message, 2));
+    return arrives ? SIM_ARRIVES : SIM_LOST;
+}
+
+/* Hearing a leader is not enough: it forgets an address that it has not logged. */
+TEST(a_moved_node_keeps_its_contacts_until_its_address_is_logged)
+{
+    begin(1, SNAPSHOT_BYTES, 600000);
+    sim_off(sim, 2); /* it falls behind, so it rejects a leader's first entries */
+    sim_off(sim, 1);
+    sim_restart(sim, 1);
+    sim_run(sim, 3000);
+    sim_off(sim, 1);
+    sim_off(sim, 0);
+    for (uint32_t node = 0; node < 3; node++) {
+        sim_move(sim, node);
+        sim->nodes[node].forgot[2] = true;
+    }
+    restart_from_snapshot(0);
+    restart_from_snapshot(1);
+    sim_run(sim, 5000);
+    sim->nodes[2].forgot[1 - sim_leader(sim, GROUP_SYSTEM)] = true;
+    sim->fate = lose_all_addresses_but_the_third;
+    restart_from_snapshot(2);
+    SIM_AWAIT(sim, cluster_needs_contacts(core(2)), 3000);
+    sim->nodes[0].stuck = sim->nodes[1].stuck = true;
+    SIM_AWAIT(sim, group_leader_node(replicas_group(core(2), GROUP_SYSTEM)) != 0, 3000);
+    for (uint32_t node = 0; node < 2; node++) {
+        sim_off(sim, node);
+        sim->nodes[node].stuck = false;
+    }
+    sim_run(sim, 100);
+    sim->fate = NULL;
+    restart_from_snapshot(0);
+    restart_from_snapshot(1);
+    SIM_AWAIT(sim, system_states_agree() && !cluster_needs_contacts(core(2)), 10000);
     play_fini(&play);
 }
 
