@@ -332,6 +332,9 @@ bool cluster_listens(const struct cluster *cluster);
  * members named in the snapshot have not logged this boot within JOIN_FALLBACK_MS. */
 bool cluster_needs_contacts(const struct cluster *cluster);
 
+/* Returns true if the system group's leader is known and listed, or the state is a peer's copy. */
+bool cluster_follows_system(const struct cluster *cluster);
+
 /* Returns true while accepted requests are unfinished. */
 bool cluster_busy(const struct cluster *cluster);
 

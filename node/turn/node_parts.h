@@ -119,7 +119,7 @@ struct node {
     struct seeds *seeds;             /* cluster.join, while contacts are needed; else NULL */
     uint64_t contacts[CONTACTS_MAX]; /* links to seed addresses, for joining */
     uint32_t contact_count;
-    uint64_t contacts_us;       /* when the join started */
+    uint64_t contacts_us;       /* since when the join has been without success */
     struct contacts remembered; /* the members' last known addresses */
     struct event_base *base;
     struct loop_event *ticks;       /* EVENT_TICK and periodic work */

@@ -263,6 +263,8 @@ static void end_turn(struct node *node)
 static void watch_joining(struct node *node)
 {
     const struct settings *settings = system_state_settings(cluster_system(node->cluster));
+    if (cluster_follows_system(node->cluster))
+        node->contacts_us = clock_monotonic_us(); /* a dead contact stalls nothing now */
     if (settings == NULL || cluster_needs_contacts(node->cluster))
         return;
     if (node->identity.cluster == 0) {

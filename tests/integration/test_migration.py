@@ -90,6 +90,7 @@ def start_without_n3(nodes: list[Node]) -> None:
         node.start()
     for node in nodes[:2]:
         node.wait_logged(advice)
+        node.wait_logged("n3 has not been heard from")  # by now, its dead address could count as a stalled join
         for method, target, body in (("GET", "/readyz", None), ("GET", "/v1/hunts/land/leaderboard", None),
                                      ("POST", "/hunt", {"hunt": "land", "claims": []})):
             answer = request(node, method, target, body)

@@ -87,8 +87,7 @@ bool join_lacks_zone(const struct cluster *cluster)
            cluster->config.self.zone.text[0] != '\0';
 }
 
-/* Returns true if the system leader and its address are known, or the state is a peer's copy. */
-static bool has_source_of_state(const struct cluster *cluster)
+bool cluster_follows_system(const struct cluster *cluster)
 {
     if (cluster_settings(cluster) == NULL)
         return false;
@@ -99,11 +98,11 @@ static bool has_source_of_state(const struct cluster *cluster)
     return system_state_find_member(cluster->system, view.leader_node) != NULL;
 }
 
-/* Members that restart forget an address that they have not logged. If they have moved too, only
- * the contacts lead back to them. */
+/* Members that restart forget an address that they have not logged, and a migration logs none. If
+ * they have moved too, only the contacts lead back to them. */
 static bool is_in_touch(const struct cluster *cluster)
 {
-    return has_source_of_state(cluster) && join_lists_this_boot(cluster);
+    return cluster_follows_system(cluster) && join_lists_this_boot(cluster);
 }
 
 bool cluster_needs_contacts(const struct cluster *cluster)
@@ -154,7 +153,7 @@ static void announce(struct cluster *cluster)
     const struct member *self = &cluster->config.self;
     if (cluster_needs_contacts(cluster) && cluster->joining.contact_count > 0 &&
         !system_copy_coming(cluster))
-        send_member(cluster, choose_contact(cluster), self, !has_source_of_state(cluster));
+        send_member(cluster, choose_contact(cluster), self, !cluster_follows_system(cluster));
     if (cluster_settings(cluster) == NULL || is_listed(cluster, self))
         return;
     const uint64_t node = cluster_system_leader(cluster);
