@@ -8,8 +8,10 @@
 # ar needs GCC's plugin to index intermediate code.
 execute_process(COMMAND "${CMAKE_C_COMPILER}" -print-prog-name=lto-wrapper OUTPUT_VARIABLE wrapper)
 cmake_path(REPLACE_FILENAME wrapper liblto_plugin.so OUTPUT_VARIABLE plugin)
-set(CMAKE_C_ARCHIVE_CREATE "<CMAKE_AR> qcs --plugin \"${plugin}\" <TARGET> <OBJECTS>")
-set(CMAKE_C_ARCHIVE_FINISH "")
+foreach(language IN ITEMS C CXX) # a C library that links a C++ one is archived as C++
+    set(CMAKE_${language}_ARCHIVE_CREATE "<CMAKE_AR> qcs --plugin \"${plugin}\" <TARGET> <OBJECTS>")
+    set(CMAKE_${language}_ARCHIVE_FINISH "")
+endforeach()
 
 # Compiles a target with LTO, and makes it link the copies of its libraries.
 function(cairn_use_lto target)
